@@ -5,7 +5,7 @@ import { isNetworkError } from '../src/kernel/network/network-error.ts';
 import type { Task } from '../src/kernel/task.ts';
 
 const seeds = 1000;
-const patienceMs = 100;
+const timeoutMs = 100;
 
 export function measureRecovery(): Record<string, number> {
   const times = Array.from({ length: seeds }, (_, n) => recoveryMs(n + 1)).sort((a, b) => a - b);
@@ -25,7 +25,7 @@ function recoveryMs(seed: number): number {
   const endedMs = cluster.run(function* (host, etcd): Task<number> {
     for (let attempt = 0; ; attempt++) {
       try {
-        yield* etcd.call(survivor, 'KV/Put', { key: '/bench/recovery', value: String(attempt) }, patienceMs);
+        yield* etcd.call(survivor, 'KV/Put', { key: '/bench/recovery', value: String(attempt) }, timeoutMs);
         return host.clock.nowMs();
       } catch (error) {
         if (!(error instanceof RefusedByEtcd) && !isNetworkError(error)) throw error;

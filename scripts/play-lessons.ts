@@ -57,7 +57,7 @@ function* playThoroughly(lesson: Lesson): Iterable<string> {
   for (const step of lesson.steps) {
     // The probes of the first play have left out the last action already.
     for (const action of step.solution.filter((each) => each.do !== 'wait').slice(0, -1)) {
-      const played = play(lesson, { waysOf: ({ solution }) => solution.filter((each) => each !== action) });
+      const played = play(lesson, { actionsFor: ({ solution }) => solution.filter((each) => each !== action) });
       if (played.isFinished) yield `${step.id} is solved without ${JSON.stringify(action)}`;
     }
   }

@@ -65,7 +65,7 @@ export interface KindParts<T extends ApiObject> {
   readonly selectableFields?: (object: T) => Readonly<Record<string, string>>;
 }
 
-type Loose = ApiObject & { readonly status?: unknown; readonly spec?: unknown };
+type AnyObject = ApiObject & { readonly status?: unknown; readonly spec?: unknown };
 
 /** Compares everything except identity, metadata and status. */
 function sameContent(a: ApiObject, b: ApiObject): boolean {
@@ -102,7 +102,7 @@ export function declareKind<T extends ApiObject>(parts: KindParts<T>): KindDecla
   const counted = parts.generation ?? false;
   const ownDefaults = parts.defaults ?? ((object: T) => object);
   const defaults = (object: T): T =>
-    ownDefaults((object as Loose).spec === undefined && hasSpec(parts.definition) ? { ...object, spec: {} } : object);
+    ownDefaults((object as AnyObject).spec === undefined && hasSpec(parts.definition) ? { ...object, spec: {} } : object);
   const finalizers = genericMetadata.has(parts.group ?? '') ? 'any-name' : 'standard';
   const validate = (object: T): readonly FieldError[] => [
     ...validateMetadata(object.metadata, nameRule, namespaced, 'metadata', finalizers),
@@ -132,10 +132,10 @@ export function declareKind<T extends ApiObject>(parts: KindParts<T>): KindDecla
   };
   const prepareForUpdate = (object: T, old: T): T => {
     let next: T = object;
-    const status = (old as Loose).status;
-    if (hasStatus && (next as Loose).status !== status) {
+    const status = (old as AnyObject).status;
+    if (hasStatus && (next as AnyObject).status !== status) {
       if (status === undefined) {
-        const { status: _, ...rest } = next as Loose;
+        const { status: _, ...rest } = next as AnyObject;
         next = rest as unknown as T;
       } else next = { ...next, status };
     }
@@ -151,7 +151,7 @@ export function declareKind<T extends ApiObject>(parts: KindParts<T>): KindDecla
     const next = {
       ...old,
       metadata: object.metadata,
-      ...((object as Loose).status === undefined ? {} : { status: (object as Loose).status }),
+      ...((object as AnyObject).status === undefined ? {} : { status: (object as AnyObject).status }),
     };
     return parts.prepareForStatusUpdate?.(next, old) ?? next;
   };

@@ -12,21 +12,21 @@ class Message {
   get written(): Uint8Array {
     return this.bytes.subarray(0, this.length);
   }
-  private room(more: number): void {
+  private ensureCapacity(more: number): void {
     if (this.length + more <= this.bytes.length) return;
     const larger = new Uint8Array(Math.max(this.bytes.length * 2, this.length + more));
     larger.set(this.written);
     this.bytes = larger;
   }
   private varint(value: number): void {
-    this.room(5);
+    this.ensureCapacity(5);
     for (; value >= 0x80; value = Math.floor(value / 128)) this.bytes[this.length++] = (value % 128) + 128;
     this.bytes[this.length++] = value;
   }
   private block(field: number, content: ArrayLike<number>): void {
     this.varint(field * 8 + 2);
     this.varint(content.length);
-    this.room(content.length);
+    this.ensureCapacity(content.length);
     this.bytes.set(content, this.length);
     this.length += content.length;
   }

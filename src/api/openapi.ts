@@ -106,7 +106,7 @@ export function openApiV3Index(
   return { paths };
 }
 
-const always = ['meta.v1.DeleteOptions', 'meta.v1.Status', 'meta.v1.WatchEvent', 'meta.v1.APIResourceList'];
+const commonDefinitions = ['meta.v1.DeleteOptions', 'meta.v1.Status', 'meta.v1.WatchEvent', 'meta.v1.APIResourceList'];
 /** The response schemas of the root paths. */
 const rootSchemas: Readonly<Record<string, string>> = {
   api: 'meta.v1.APIVersions',
@@ -120,7 +120,7 @@ const patchSchema = {
 };
 
 function rootsOf(kinds: readonly DescribedKind[]): string[] {
-  const roots = [...always];
+  const roots = [...commonDefinitions];
   for (const kind of kinds) {
     const name = shortDefinitionName(kind.definition);
     if (kind.custom !== undefined) {

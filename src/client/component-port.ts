@@ -46,7 +46,7 @@ export function startComponentPort(host: Host, flags: Flags, pages: ComponentPag
       host,
       listener,
       function* (request, peer) {
-        return healthy.has(request.path) ? text(200, 'ok') : yield* answerKnown(request, peer, host, pages);
+        return healthy.has(request.path) ? text(200, 'ok') : yield* answerAuthorized(request, peer, host, pages);
       },
       { tls: { own: certificate, clientAuth: 'request' } },
     ),
@@ -55,7 +55,7 @@ export function startComponentPort(host: Host, flags: Flags, pages: ComponentPag
 
 const text = (status: number, body: string): HttpResponse => ({ status, headers: { 'content-type': 'text/plain; charset=utf-8' }, body });
 
-function* answerKnown(request: HttpRequest, peer: Peer, host: Host, pages: ComponentPages): Task<HttpResponse> {
+function* answerAuthorized(request: HttpRequest, peer: Peer, host: Host, pages: ComponentPages): Task<HttpResponse> {
   const { path } = request;
   const access = (pages.access ??= new DelegatedAccess(host, pages.client));
   try {

@@ -119,7 +119,9 @@ export class DelegatedAccess {
   /** Returns the API server's "forbidden" message, or undefined if the user is allowed. */
   *refusal(user: User, attributes: Attributes): Task<string | undefined> {
     const { allowed, reason } = yield* this.authorize(user, attributes);
-    return allowed ? undefined : `User ${JSON.stringify(user.name)} cannot ${wish(attributes)}${reason === '' ? '' : `: ${reason}`}`;
+    return allowed
+      ? undefined
+      : `User ${JSON.stringify(user.name)} cannot ${describeAccess(attributes)}${reason === '' ? '' : `: ${reason}`}`;
   }
 
   private *ask({ name, uid, groups, extra }: User, attributes: Attributes): Task<Verdict> {
@@ -182,7 +184,7 @@ function unescapeKey(key: string): string {
   }
 }
 
-function wish(attributes: Attributes): string {
+function describeAccess(attributes: Attributes): string {
   if ('path' in attributes) return `${attributes.verb} path ${JSON.stringify(attributes.path)}`;
   const { verb, resource, group, namespace } = attributes;
   const scopeText = namespace === '' ? 'at the cluster scope' : `in the namespace ${JSON.stringify(namespace)}`;

@@ -54,7 +54,7 @@ interface Recorded {
   readonly extra: EventOptions;
   readonly wallMs: number;
 }
-interface Known {
+interface SentEvent {
   readonly name: string;
   readonly namespace: string;
   readonly firstMs: number;
@@ -76,7 +76,7 @@ class Broadcaster {
   private readonly host: Host;
   private readonly client: ApiClient;
   private readonly options: EventRecorderOptions;
-  private readonly known = new Map<string, Known>();
+  private readonly known = new Map<string, SentEvent>();
   private readonly spam = new Map<string, Bucket>();
   private readonly similar = new Map<string, { messages: Set<string>; lastMs: number }>();
   private serial = 0;
@@ -202,7 +202,7 @@ class Broadcaster {
     yield* this.retrying(() => this.client.create(newEvents, namespace, event));
   }
 
-  private remember(key: string, known: Known): void {
+  private remember(key: string, known: SentEvent): void {
     this.known.set(key, known);
     if (this.known.size > 4096) this.known.delete(this.known.keys().next().value as string);
   }

@@ -47,8 +47,8 @@ export function readKubeconfig(text: string, readFile: (path: string) => string 
   const chosen = document.contexts?.find((each) => each.name === contextName)?.context ?? {};
   if (context !== undefined && document.contexts?.some((each) => each.name === context) !== true)
     throw new Error(`context "${context}" does not exist`);
-  const clusterName = text_(chosen['cluster']);
-  const userName = text_(chosen['user']);
+  const clusterName = stringOrEmpty(chosen['cluster']);
+  const userName = stringOrEmpty(chosen['user']);
   const cluster = document.clusters?.find((each) => each.name === clusterName)?.cluster ?? {};
   const user = document.users?.find((each) => each.name === userName)?.user ?? {};
   const folder = path.slice(0, path.lastIndexOf('/') + 1);
@@ -71,12 +71,12 @@ export function readKubeconfig(text: string, readFile: (path: string) => string 
   const trust = insecure ? undefined : decodeCertificates(authority ?? '');
   const tls: TlsIdentity = definedFields({ own, trust });
   return {
-    server: text_(cluster['server']) || 'http://localhost:8080',
+    server: stringOrEmpty(cluster['server']) || 'http://localhost:8080',
     tls,
     ...(typeof user['token'] === 'string' && user['token'] !== '' ? { token: user['token'] } : {}),
     ...(typeof user['tokenFile'] === 'string' ? { tokenFile: user['tokenFile'] } : {}),
     ...(typeof user['as'] === 'string' ? { impersonate: { user: user['as'] } } : {}),
-    namespace: text_(chosen['namespace']) || 'default',
+    namespace: stringOrEmpty(chosen['namespace']) || 'default',
     context: contextName,
     cluster: clusterName,
     user: userName,
@@ -84,7 +84,7 @@ export function readKubeconfig(text: string, readFile: (path: string) => string 
   };
 }
 
-const text_ = (value: unknown): string => (typeof value === 'string' ? value : '');
+const stringOrEmpty = (value: unknown): string => (typeof value === 'string' ? value : '');
 
 function keyPairOf(certificatePem: string, keyPem: string): KeyPair {
   const certificate = decodeCertificates(certificatePem)[0];

@@ -77,7 +77,7 @@ export const checkerClient: Program = {
     for (let n = 0; n < options.watchers; n++) host.tasks.spawn(`watcher ${n}`, watch(host, shared, n));
     if (options.deployment !== undefined) running.push(host.tasks.spawn('scaler', scale(host, shared, options.deployment)));
     for (const each of running) yield* each.join();
-    const lost = yield* lookForAll(host, shared);
+    const lost = yield* verifyAcknowledged(host, shared);
     yield* drawFence(host, shared);
     return lost;
   },
@@ -188,13 +188,13 @@ function violate(host: Host, text: string): void {
 }
 
 /** After the faults: everything that was acknowledged is there. */
-function* lookForAll(host: Host, shared: Shared): Task<number> {
+function* verifyAcknowledged(host: Host, shared: Shared): Task<number> {
   const api = connect(host, '');
   for (let attempt = 0; attempt < 300; attempt++) {
     try {
       const list = yield* api.list(configMaps, namespace, { timeoutMs: 10_000 });
-      const there = new Set(list.items.map((each) => each.metadata.name));
-      const lost = [...shared.created].filter((name) => !there.has(name));
+      const storedNames = new Set(list.items.map((each) => each.metadata.name));
+      const lost = [...shared.created].filter((name) => !storedNames.has(name));
       if (lost.length > 0) violate(host, `acknowledged and lost: ${lost.join(', ')}`);
       return lost.length > 0 ? 1 : 0;
     } catch (error) {

@@ -42,12 +42,12 @@ export class Worker {
     while (host.clock.nowMs() < shared.options.untilMs) {
       yield* host.clock.sleep(20 + host.random.below(shared.options.paceMs));
       const key = keys[host.random.below(keys.length)] as string;
-      const dice = host.random.next();
-      if (dice < 0.15) yield* this.createOne();
-      else if (dice < 0.4) yield* this.read(key);
-      else if (dice < 0.5) yield* this.list();
-      else if (dice < 0.62) yield* this.set(key);
-      else if (dice < 0.66) yield* this.delete(key);
+      const roll = host.random.next();
+      if (roll < 0.15) yield* this.createOne();
+      else if (roll < 0.4) yield* this.read(key);
+      else if (roll < 0.5) yield* this.list();
+      else if (roll < 0.62) yield* this.set(key);
+      else if (roll < 0.66) yield* this.delete(key);
       else yield* this.swap(key);
     }
   }

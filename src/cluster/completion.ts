@@ -21,8 +21,8 @@ interface Kubeconfig {
 
 export const completeOn: Completer = (world, name, line, cursor, names) => {
   const target = world.view(name, 'ssh', 'target');
-  const there = world.machines.find((each) => typeof target === 'string' && target.startsWith(`${each.address}:`));
-  if (there !== undefined) return completeIn(world, there.name, 'bash', line, cursor, names);
+  const remoteMachine = world.machines.find((each) => typeof target === 'string' && target.startsWith(`${each.address}:`));
+  if (remoteMachine !== undefined) return completeIn(world, remoteMachine.name, 'bash', line, cursor, names);
   // A running command reads the input, so there is nothing to complete.
   if (world.view(name, 'shell', 'busySinceMs') !== undefined) return { from: cursor, options: [] };
   return completeIn(world, name, 'shell', line, cursor, names);

@@ -50,7 +50,7 @@ export function kindOf(fault: Fault): string {
 
 /** The actions that cause the fault in the world as it is now. None if its target is missing or is a member that is being replaced. */
 export function faultActions(world: World, fault: Fault, members: readonly string[]): readonly Action[] {
-  const aimed = aim(world, fault, members);
+  const aimed = resolveLeader(world, fault, members);
   if (aimed === undefined) return [];
   if (aimed.kind === 'wire') return [{ do: 'fault', name: aimed.name, rule: aimed.rule }];
   const { machine } = aimed;
@@ -104,7 +104,7 @@ function isBeingReplaced(world: World, machine: string): boolean {
 }
 
 /** Replaces `@leader` with a machine name. Returns undefined if there is no leader. */
-function aim(world: World, fault: Fault, members: readonly string[]): Fault | undefined {
+function resolveLeader(world: World, fault: Fault, members: readonly string[]): Fault | undefined {
   const isAimed = fault.kind === 'wire' ? fault.rule.from.includes(atLeader) : fault.machine === atLeader;
   if (!isAimed) return fault;
   const leader = leaderOf(world, members);

@@ -8,8 +8,8 @@ const kubectl = (world: World, line: string): string => run(world, 'laptop', 'ku
 const kubeadm = (world: World, machine: string, line: string): Outcome => run(world, machine, 'kubeadm', words(line));
 
 /** Waits until the command's output matches. */
-function eventually(world: World, line: string, pattern: RegExp, patienceMs = 120_000): void {
-  const until = world.nowMs + patienceMs;
+function eventually(world: World, line: string, pattern: RegExp, timeoutMs = 120_000): void {
+  const until = world.nowMs + timeoutMs;
   let text = '';
   while (world.nowMs < until) {
     text = kubectl(world, line);

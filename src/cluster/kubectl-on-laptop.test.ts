@@ -6,10 +6,10 @@ import { createCluster } from './create-cluster.ts';
 let world: World;
 
 function shell(line: string, maxMs = 60_000): string {
-  let said = '';
-  const process = world.spawn('laptop', { program: 'sh', args: ['-c', line], privileged: true, onOutput: (_, part) => (said += part) });
+  let output = '';
+  const process = world.spawn('laptop', { program: 'sh', args: ['-c', line], privileged: true, onOutput: (_, part) => (output += part) });
   world.run(world.nowMs + maxMs, () => process.exit !== undefined);
-  return said;
+  return output;
 }
 
 beforeAll(() => {
@@ -51,20 +51,20 @@ describe('kubectl cp', () => {
 
 describe('kubectl proxy', () => {
   it('serves the API, and a watch of it, to whoever asks on the laptop', () => {
-    const said = shell(
+    const output = shell(
       'kubectl proxy --www=/root/site & sleep 1; curl -s localhost:8001/api/v1/namespaces/default/pods/box/status; echo; curl -s localhost:8001/static/index.html; curl -s -m 2 "http://127.0.0.1:8001/api/v1/namespaces/default/pods?watch=true&timeoutSeconds=1"; kill %1',
     );
-    expect(said).toMatch(/^Starting to serve on 127\.0\.0\.1:8001\n/);
-    expect(said).toMatch(/"name": ?"box"/);
-    expect(said).toContain('\nhello\n');
-    expect(said).toMatch(/"type": ?"ADDED"/);
+    expect(output).toMatch(/^Starting to serve on 127\.0\.0\.1:8001\n/);
+    expect(output).toMatch(/"name": ?"box"/);
+    expect(output).toContain('\nhello\n');
+    expect(output).toMatch(/"type": ?"ADDED"/);
   });
 
   it('lets through what it was told to, below the prefix it was told', () => {
-    const said = shell(
+    const output = shell(
       'kubectl proxy --port=8002 --api-prefix=/custom/ --reject-paths=secrets & sleep 1; for p in /custom/version /version /custom/api/v1/secrets /custom/api/v1/nothing; do curl -s -o /dev/null -w "%{http_code}\\n" localhost:8002$p; done; curl -s -o /dev/null -w "%{http_code}\\n" -H "Host: evil.example" localhost:8002/custom/version; kubectl proxy --port=8002; kill %1',
     );
-    expect(said).toBe(
+    expect(output).toBe(
       'Starting to serve on 127.0.0.1:8002\n200\n404\n403\n404\n403\nerror: listen tcp 127.0.0.1:8002: bind: address already in use\n',
     );
   });

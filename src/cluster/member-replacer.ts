@@ -41,7 +41,7 @@ export const memberReplacer: Program = {
       `--initial-cluster=${initial.join(',')}`,
       '--initial-cluster-state=existing',
     ];
-    yield* untilItKnows(host, os, first, dataDir);
+    yield* restartUntilJoined(host, os, first, dataDir);
     os.control('etcd', 'start');
     return 0;
   },
@@ -101,7 +101,7 @@ function* call(host: Host, endpoint: string, method: string, body: unknown): Tas
  * Restarts the new member until its data directory records the cluster. The peers may not answer yet, and a lagging peer may hand it the
  * removed member's id. In that case it exits with 0 and its data directory must be deleted.
  */
-function* untilItKnows(host: Host, os: OperatingSystem, flags: readonly string[], dataDir: string): Task<void> {
+function* restartUntilJoined(host: Host, os: OperatingSystem, flags: readonly string[], dataDir: string): Task<void> {
   let first: ProcessHandle | undefined;
   for (;;) {
     // After any other exit it may have voted, so its data stays.

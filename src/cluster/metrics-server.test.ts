@@ -7,10 +7,10 @@ import { createCluster } from './create-cluster.ts';
 const manifest = readFileSync(new URL('../ui/panels/editor/examples/metrics-server.yaml', import.meta.url), 'utf8');
 
 function shell(world: World, line: string): string {
-  let said = '';
-  const process = world.spawn('laptop', { program: 'sh', args: ['-c', line], privileged: true, onOutput: (_, part) => (said += part) });
+  let output = '';
+  const process = world.spawn('laptop', { program: 'sh', args: ['-c', line], privileged: true, onOutput: (_, part) => (output += part) });
   world.run(world.nowMs + 60_000, () => process.exit !== undefined);
-  return said;
+  return output;
 }
 
 const apply = (world: World, yaml: string): string => shell(world, `kubectl apply -f - <<'EOF'\n${yaml}EOF\n`);

@@ -7,7 +7,7 @@ import { createCluster } from './create-cluster.ts';
 let world: World;
 
 function start(line: string): { readonly input: Mailbox<string>; text(): string; readonly ended: () => boolean } {
-  let said = '';
+  let output = '';
   const input = world.mailbox<string>();
   const process = world.spawn('laptop', {
     program: 'bash',
@@ -15,9 +15,9 @@ function start(line: string): { readonly input: Mailbox<string>; text(): string;
     env: { HOME: '/root' },
     privileged: true,
     input,
-    onOutput: (_, part) => (said += part),
+    onOutput: (_, part) => (output += part),
   });
-  return { input, text: () => said, ended: () => process.exit !== undefined };
+  return { input, text: () => output, ended: () => process.exit !== undefined };
 }
 function shell(line: string, maxMs = 60_000): string {
   const running = start(line);

@@ -10,7 +10,7 @@ const cloudPrograms = ['cloud-controller-manager', 'cluster-autoscaler'] as cons
 const nodePrograms = ['kubelet', 'containerd'] as const;
 const workerPrograms = ['kubelet', 'containerd', 'kube-proxy', 'calico-node', 'coredns'] as const;
 
-const swarm = [
+const faultKinds = [
   'kill',
   'freeze',
   'power',
@@ -30,7 +30,7 @@ const swarm = [
   'load-balancer',
   'storm',
 ] as const;
-type Kind = (typeof swarm)[number];
+type Kind = (typeof faultKinds)[number];
 
 function pick<T>(random: Random, list: readonly T[]): T {
   return list[random.below(list.length)] as T;
@@ -39,8 +39,8 @@ function pick<T>(random: Random, list: readonly T[]): T {
 /** Plans faults for `forMs`, sorted by time. */
 export function planFaults(random: Random, topology: Topology, forMs: number): readonly PlannedFault[] {
   // Half of the seeds target the etcd leader.
-  const site = new Site(topology, random.next() < 0.5);
-  const kinds = swarm.filter((kind) => random.next() < 0.35 && site.allows(kind));
+  const site = new FaultTargets(topology, random.next() < 0.5);
+  const kinds = faultKinds.filter((kind) => random.next() < 0.35 && site.allows(kind));
   if (kinds.length === 0) kinds.push('kill');
   const everyMs = 1500 + random.below(12_000);
   const plan: PlannedFault[] = [];
@@ -56,29 +56,29 @@ export function planFaults(random: Random, topology: Topology, forMs: number): r
 }
 
 /** Takes down one leader after another, so that elections happen faster than the logs converge. */
-function drawStorm(random: Random, site: Site, fromMs: number, number: number): readonly PlannedFault[] {
+function drawStorm(random: Random, site: FaultTargets, fromMs: number, number: number): readonly PlannedFault[] {
   const storm: PlannedFault[] = [];
   const gapMs = 300 + random.below(2500);
   for (let atMs = fromMs; storm.length < 3 + random.below(5); atMs += 100 + random.below(2 * gapMs)) {
-    const dice = random.next();
+    const roll = random.next();
     const forMs = 50 + random.below(2 * gapMs);
-    if (dice < 0.5) storm.push({ atMs, fault: isolation(random, site, number + storm.length, 400 + random.below(6000)) });
-    else if (dice < 0.7) storm.push({ atMs, fault: { kind: 'power', machine: atLeader, forMs } });
-    else if (dice < 0.85) storm.push({ atMs, fault: { kind: 'freeze', machine: atLeader, program: 'etcd', forMs } });
+    if (roll < 0.5) storm.push({ atMs, fault: isolation(random, site, number + storm.length, 400 + random.below(6000)) });
+    else if (roll < 0.7) storm.push({ atMs, fault: { kind: 'power', machine: atLeader, forMs } });
+    else if (roll < 0.85) storm.push({ atMs, fault: { kind: 'freeze', machine: atLeader, program: 'etcd', forMs } });
     else storm.push({ atMs, fault: { kind: 'kill', machine: atLeader, program: 'etcd' } });
   }
   return storm;
 }
 
 /** Cuts the leader off from the other members, for Raft messages only or for all traffic. Other machines still reach both sides. */
-function isolation(random: Random, site: Site, number: number, forMs: number): Fault {
+function isolation(random: Random, site: FaultTargets, number: number, forMs: number): Fault {
   const family: { family?: TrafficClass } = random.next() < 0.7 ? { family: 'raft' } : {};
   const oneWay = random.next() < 0.2 ? { oneWay: true } : {};
   return { kind: 'wire', name: `f${number}`, rule: { kind: 'cut', from: [atLeader], to: site.members, ...family, ...oneWay }, forMs };
 }
 
 /** The machines that faults can target. */
-class Site {
+class FaultTargets {
   readonly masters: readonly string[];
   readonly workers: readonly string[];
   readonly members: readonly string[];
@@ -130,7 +130,7 @@ class Site {
   }
 }
 
-function drawFault(random: Random, site: Site, kind: Exclude<Kind, 'storm'>, number: number): Fault {
+function drawFault(random: Random, site: FaultTargets, kind: Exclude<Kind, 'storm'>, number: number): Fault {
   const machine = site.machine(random);
   const forMs = 500 + random.below(25_000);
   switch (kind) {
@@ -165,7 +165,7 @@ function drawFault(random: Random, site: Site, kind: Exclude<Kind, 'storm'>, num
   }
 }
 
-function drawRule(random: Random, kind: 'partition' | 'delay' | 'lossy' | 'one-way' | 'pair', site: Site): FaultRule {
+function drawRule(random: Random, kind: 'partition' | 'delay' | 'lossy' | 'one-way' | 'pair', site: FaultTargets): FaultRule {
   const { all } = site;
   const core = [...new Set([...site.masters, ...site.members])];
   if (kind === 'pair') {

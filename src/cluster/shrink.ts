@@ -8,10 +8,10 @@ export interface Shrunk {
   readonly runs: number;
 }
 
-/** `fails(faults)` must be true initially. Returns the shortest failing schedule found within `mostRuns` runs. */
-export function shrinkFaults(faults: readonly PlannedFault[], fails: (faults: readonly PlannedFault[]) => boolean, mostRuns = 80): Shrunk {
+/** `fails(faults)` must be true initially. Returns the shortest failing schedule found within `maxRuns` runs. */
+export function shrinkFaults(faults: readonly PlannedFault[], fails: (faults: readonly PlannedFault[]) => boolean, maxRuns = 80): Shrunk {
   let runs = 0;
-  const still = (candidate: readonly PlannedFault[]): boolean => runs < mostRuns && (runs++, fails(candidate));
+  const still = (candidate: readonly PlannedFault[]): boolean => runs < maxRuns && (runs++, fails(candidate));
   let current = shortenList(faults, still);
   current = shortenTimes(current, still);
   return { faults: current, runs };

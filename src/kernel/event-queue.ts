@@ -8,7 +8,7 @@ export interface ScheduledEvent {
   fire(): void;
 }
 
-const leastSweep = 1024;
+const minSweepSize = 1024;
 
 /**
  * Events due now wait in a ring buffer (most do: a woken task runs now), later ones in a 4-ary heap. A heap event that is due now was
@@ -21,7 +21,7 @@ export class EventQueue {
   private head = 0;
   private length = 0;
   private readonly heap: ScheduledEvent[] = [];
-  private sweepAt = leastSweep;
+  private sweepAt = minSweepSize;
 
   get size(): number {
     return this.length + this.heap.length;
@@ -110,7 +110,7 @@ export class EventQueue {
     for (const due of heap) if (!due.dead) heap[kept++] = due;
     heap.length = kept;
     for (let i = (kept - 2) >> 2; i >= 0; i--) this.sink(i, heap[i] as ScheduledEvent);
-    this.sweepAt = Math.max(leastSweep, kept * 2);
+    this.sweepAt = Math.max(minSweepSize, kept * 2);
   }
 
   private push(due: ScheduledEvent): void {

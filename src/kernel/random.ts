@@ -8,10 +8,10 @@ const octets: readonly string[] = Array.from({ length: 256 }, (_, octet) => octe
 export function createRandom(seed: number, ...names: readonly (string | number)[]): Random {
   let mixed = seed | 0;
   for (const name of names) mixed = Math.imul(mixed ^ hashText(String(name)), 0x9e3779b1) ^ (mixed >>> 16);
-  return new Dice(mixed);
+  return new SeededRandom(mixed);
 }
 
-class Dice implements Random {
+class SeededRandom implements Random {
   private readonly generator;
   constructor(seed: number) {
     this.generator = xoroshiro128plus(seed);

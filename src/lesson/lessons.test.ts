@@ -10,7 +10,7 @@ import { play } from './testing/play.ts';
 
 const lessonIds = [...folders.keys()];
 /** The most text that fits on one screen. */
-const mostWords = 60;
+const maxWords = 60;
 
 function load(id: string): Lesson {
   const { value, problems } = parseLesson(filesOf(id));
@@ -39,7 +39,7 @@ describe.each(lessonIds)('lesson %s', (id) => {
   // `npm run lessons -- --thorough` plays every lesson on more seeds.
   if (lesson.steps.some((step) => step.also.length > 0))
     it('is solved on another seed, and in the other ways that are right', () => {
-      const played = play(lesson, { seed: lesson.setup.seed + 1000, waysOf: (step) => step.also[0] ?? step.solution });
+      const played = play(lesson, { seed: lesson.setup.seed + 1000, actionsFor: (step) => step.also[0] ?? step.solution });
       expect(played).toMatchObject({ isFinished: true, stuckAt: '', tooEasy: [] });
     });
 
@@ -50,7 +50,7 @@ describe.each(lessonIds)('lesson %s', (id) => {
       expect(Object.keys(prose?.steps ?? {})).toEqual(ids);
       for (const [index, step] of ids.entries())
         expect(wordsOf([...(index === 0 ? (prose?.intro ?? []) : []), ...(prose?.steps[step]?.blocks ?? [])]), step).toBeLessThanOrEqual(
-          mostWords,
+          maxWords,
         );
     }
     for (const step of ids) expect(runsOf(ko?.steps[step]), step).toEqual(runsOf(en?.steps[step]));

@@ -75,7 +75,7 @@ const unmet: Measured = { met: false, now: undefined };
 
 function countPods(body: CheckBody & { readonly word: 'pods' }, view: Records): Measured {
   const there = pods(view, body.namespace, body.selector).filter(
-    (pod) => (body.node === '' || pod.node === nodeCalled(body.node)) && (body.notNode === '' || pod.node !== nodeCalled(body.notNode)),
+    (pod) => (body.node === '' || pod.node === nodeNameOf(body.node)) && (body.notNode === '' || pod.node !== nodeNameOf(body.notNode)),
   );
   const matching = there.filter(
     (pod) =>
@@ -88,7 +88,7 @@ function countPods(body: CheckBody & { readonly word: 'pods' }, view: Records): 
 }
 
 /** A pod that waits for the scheduler has none. */
-function nodeCalled(name: string): string {
+function nodeNameOf(name: string): string {
   return name === 'none' ? '' : name;
 }
 

@@ -6,7 +6,7 @@ import type { Lesson, Parsed } from './lesson.ts';
 import { parseLesson, type LessonFiles } from './parse-lesson.ts';
 
 /** Of all files together. A link that inflates to more is cut off there and fails to parse. */
-const mostBytes = 256 * 1024;
+const maxBytes = 256 * 1024;
 
 export const filesSchema = v.record(v.string(), v.string());
 
@@ -18,9 +18,9 @@ export function packLesson(files: LessonFiles): string {
 /** Never throws: a damaged link is a problem of the file `link`. */
 export function unpackLesson(packed: string): Parsed<Lesson> {
   try {
-    const base64 = packed.slice(0, mostBytes).replaceAll('-', '+').replaceAll('_', '/');
+    const base64 = packed.slice(0, maxBytes).replaceAll('-', '+').replaceAll('_', '/');
     const bytes = Uint8Array.from(decodeBase64Bytes(base64.padEnd(Math.ceil(base64.length / 4) * 4, '=')) ?? []);
-    const text = strFromU8(inflateSync(bytes, { out: new Uint8Array(mostBytes) }));
+    const text = strFromU8(inflateSync(bytes, { out: new Uint8Array(maxBytes) }));
     return parseLesson(v.parse(filesSchema, JSON.parse(text)));
   } catch {
     return { value: undefined, problems: [{ file: 'link', line: 0, message: 'is incomplete, or larger than 256 KiB' }] };

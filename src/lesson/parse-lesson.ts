@@ -12,7 +12,7 @@ import { lessonFile as file, Reader } from './reader.ts';
 export type LessonFiles = Readonly<Record<string, string>>;
 
 /** The page replays the setup before it shows the lesson. */
-const longestSetupMs = 3_600_000;
+const maxSetupMs = 3_600_000;
 
 export function parseLesson(files: LessonFiles): Parsed<Lesson> {
   const problems: Problem[] = [];
@@ -58,7 +58,7 @@ export function parseLesson(files: LessonFiles): Parsed<Lesson> {
       problems.push({ file: name, line: 0, message: 'a file name has only letters, digits, ".", "_" and "-"' });
   const { seed, actions } = lesson.setup;
   if (!Number.isSafeInteger(seed) || seed < 0) setup.field('seed').fail('a whole number from 0 is expected');
-  if (actions.reduce((sum, action) => sum + (action.do === 'wait' ? action.ms : 0), 0) > longestSetupMs)
+  if (actions.reduce((sum, action) => sum + (action.do === 'wait' ? action.ms : 0), 0) > maxSetupMs)
     setup.field('do').fail('waits for more than an hour');
   checkProse(lesson, problems);
   return { value: problems.length > 0 ? undefined : lesson, problems };

@@ -24,9 +24,9 @@ interface Goal {
   readonly text: string;
 }
 
-const mostGoals = 4;
+const maxGoals = 4;
 /** The teacher's pauses are cut to this. It still covers the eviction of a dead node's pods. */
-const longestWaitMs = 420_000;
+const maxWaitMs = 420_000;
 /** A goal may take this much longer than it did in the recording. */
 const spareMs = 30_000;
 
@@ -66,7 +66,7 @@ export function draftLesson(run: Run, marks: readonly [Mark, ...Mark[]], words: 
 }
 
 function waitOf(ms: number): Entry {
-  return { wait: `${Math.ceil(Math.min(Math.max(ms, 0), longestWaitMs) / 1000)}s` };
+  return { wait: `${Math.ceil(Math.min(Math.max(ms, 0), maxWaitMs) / 1000)}s` };
 }
 
 /** Adds a manifest from the editor to `files`; a changed version gets a name of its own. */
@@ -106,17 +106,17 @@ function goalsBetween(before: Mark, after: Mark): readonly Goal[] {
   const changed = factsOf(after).filter(({ check }) => !known.has(JSON.stringify(check)));
   const remaining = new Set(after.records.map(({ id }) => id));
   for (const record of before.records)
-    if (isHandMade(record) && !remaining.has(record.id)) {
+    if (isUserCreated(record) && !remaining.has(record.id)) {
       const { kind, namespace, name } = record;
       changed.push({ check: { object: { kind, namespace, name, exists: false } }, text: `${kind} ${name}: NotFound` });
     }
-  if (changed.length > 0) return changed.slice(0, mostGoals);
+  if (changed.length > 0) return changed.slice(0, maxGoals);
   // The first word is the part of an output that is most likely to be the same next time.
   const word = /\w+/.exec(after.printed)?.[0];
   return word === undefined ? [] : [{ check: { printed: word }, text: `\`${word}\`` }];
 }
 
-function isHandMade(record: SceneRecord): record is SceneRecord & { readonly table: 'object' } {
+function isUserCreated(record: SceneRecord): record is SceneRecord & { readonly table: 'object' } {
   if (record.table !== 'object' || record.owner !== null) return false;
   return !['Lease', 'Endpoints', 'IPAddress'].includes(record.kind) && !['default', 'kube-root-ca.crt'].includes(record.name);
 }
@@ -138,7 +138,7 @@ function factOf(record: SceneRecord, records: readonly SceneRecord[]): Goal | un
     const { machine, program: name, state } = record;
     return { check: { process: { machine, name, state } }, text: `${machine} ${name}: ${state}` };
   }
-  if (!isHandMade(record)) return undefined;
+  if (!isUserCreated(record)) return undefined;
   const { kind, namespace, name } = record;
   if (kind !== 'Deployment') return { check: { object: { kind, namespace, name } }, text: `${kind} ${name}` };
   const { now } = measure({ word: 'ready', deployment: name, namespace, count: { op: '>=', value: 0 } }, { records: () => records });

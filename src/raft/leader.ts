@@ -151,9 +151,9 @@ function releaseEarlyReads(raft: RaftCore): void {
 
 function answerRead(raft: RaftCore, request: RaftMessage, index: number): void {
   const context = request.context as string;
-  const asker: MemberId = request.from;
-  if (asker === '' || asker === raft.id) raft.readStates.push({ index, context });
-  else raft.send(message('MsgReadIndexResp', asker, { index, context }));
+  const requester: MemberId = request.from;
+  if (requester === '' || requester === raft.id) raft.readStates.push({ index, context });
+  else raft.send(message('MsgReadIndexResp', requester, { index, context }));
 }
 
 // ---------------------------------------------------------------- transfer

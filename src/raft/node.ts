@@ -51,10 +51,10 @@ const noReads: readonly ReadState[] = [];
 
 export class RaftNode {
   private readonly raft: RaftCore;
-  private handedSoft: SoftState;
-  private handedHard: HardState;
+  private previousSoftState: SoftState;
+  private previousHardState: HardState;
   /** The Ready that the host is carrying out. */
-  private inHand: Ready | undefined;
+  private pendingReady: Ready | undefined;
   /** This member's responses to itself, stepped once the disk write has finished. */
   private ownResponses: readonly RaftMessage[] = noMessages;
   private readonly maxCommitted: number;
@@ -63,8 +63,8 @@ export class RaftNode {
     const hard = recovered.hardState ?? { term: 0, vote: '', commit: 0 };
     const log = new RaftLog(recovered.snapshot ?? { index: 0, term: 0 }, recovered.entries ?? [], hard.commit);
     this.raft = new RaftCore(options, log, hard, recovered.conf ?? emptyConfState);
-    this.handedSoft = { leader: '', role: 'follower' };
-    this.handedHard = { term: hard.term, vote: hard.vote, commit: hard.commit };
+    this.previousSoftState = { leader: '', role: 'follower' };
+    this.previousHardState = { term: hard.term, vote: hard.vote, commit: hard.commit };
     this.maxCommitted = options.maxCommittedPerReady ?? 1024;
   }
 
@@ -171,13 +171,13 @@ export class RaftNode {
    * nothing, while ticks and messages may go on.
    */
   ready(): Ready | undefined {
-    if (this.inHand !== undefined || !this.hasReady) return undefined;
+    if (this.pendingReady !== undefined || !this.hasReady) return undefined;
     const { raft } = this;
     const { log } = raft;
     const soft = this.softState;
-    const softState = soft.leader === this.handedSoft.leader && soft.role === this.handedSoft.role ? undefined : soft;
+    const softState = soft.leader === this.previousSoftState.leader && soft.role === this.previousSoftState.role ? undefined : soft;
     const hard: HardState = { term: raft.term, vote: raft.vote, commit: log.committed };
-    const before = this.handedHard;
+    const before = this.previousHardState;
     const hardState = hard.term === before.term && hard.vote === before.vote && hard.commit === before.commit ? undefined : hard;
     const entries = log.unstableEntries();
     const snapshot = log.pendingSnapshot;
@@ -198,9 +198,9 @@ export class RaftNode {
     if (raft.messages.length > 0) raft.messages = [];
     if (raft.responses.length > 0) raft.responses = [];
     if (raft.readStates.length > 0) raft.readStates = [];
-    this.handedSoft = soft;
-    this.handedHard = hard;
-    this.inHand = ready;
+    this.previousSoftState = soft;
+    this.previousHardState = hard;
+    this.pendingReady = ready;
     return ready;
   }
 
@@ -209,16 +209,16 @@ export class RaftNode {
     const { log } = raft;
     if (raft.messages.length > 0 || raft.responses.length > 0 || raft.readStates.length > 0) return true;
     if (log.hasUnstable || log.hasNextCommitted || log.pendingSnapshot !== undefined) return true;
-    const soft = this.handedSoft;
+    const soft = this.previousSoftState;
     if (soft.leader !== raft.leader || soft.role !== raft.role) return true;
-    const hard = this.handedHard;
+    const hard = this.previousHardState;
     return hard.term !== raft.term || hard.vote !== raft.vote || hard.commit !== log.committed;
   }
 
   /** The host has done all that `ready` asked for. */
   advance(ready: Ready): void {
-    invariant(ready === this.inHand, 'advance of a Ready that is not in hand');
-    this.inHand = undefined;
+    invariant(ready === this.pendingReady, 'advance of a Ready that is not in hand');
+    this.pendingReady = undefined;
     const { raft } = this;
     const { log } = raft;
     if (ready.snapshot !== undefined) log.snapshotSettled(ready.snapshot.index);
@@ -305,7 +305,7 @@ export class RaftNode {
     const { raft } = this;
     if (m.term !== 0 && m.term !== raft.term && !this.reconcileTerm(m)) return true;
     if (m.type === 'MsgVote' || m.type === 'MsgPreVote') {
-      this.judgeVote(m);
+      this.handleVoteRequest(m);
       return true;
     }
     if (raft.role === 'leader') return stepLeader(raft, m);
@@ -330,12 +330,12 @@ export class RaftNode {
     }
     if (m.type === 'MsgPreVote') return true; // a question does not change the term
     if (m.type === 'MsgPreVoteResp' && !m.reject) return true; // granted for the term that would come
-    const isLeaders = m.type === 'MsgApp' || m.type === 'MsgHeartbeat' || m.type === 'MsgSnap';
-    raft.becomeFollower(m.term, isLeaders ? m.from : '');
+    const isFromLeader = m.type === 'MsgApp' || m.type === 'MsgHeartbeat' || m.type === 'MsgSnap';
+    raft.becomeFollower(m.term, isFromLeader ? m.from : '');
     return true;
   }
 
-  private judgeVote(m: RaftMessage): void {
+  private handleVoteRequest(m: RaftMessage): void {
     const { raft } = this;
     const isPre = m.type === 'MsgPreVote';
     const type = isPre ? 'MsgPreVoteResp' : 'MsgVoteResp';

@@ -88,8 +88,8 @@ function allowedBy(reason: string): string | undefined {
   return /^RBAC: allowed by (.*) to \S+ ".*"$/.exec(reason)?.[1];
 }
 
-const mostShown = 3;
-const shortList = (texts: readonly string[]): string => texts.slice(0, mostShown).join(', ') + (texts.length > mostShown ? ', …' : '');
+const maxShown = 3;
+const shortList = (texts: readonly string[]): string => texts.slice(0, maxShown).join(', ') + (texts.length > maxShown ? ', …' : '');
 
 /** `/registry/deployments/default/web` as `Deployment` and `default/web`. */
 export function objectOfKey(key: string): { readonly kind: string; readonly name: string; readonly resource: string } {
@@ -285,11 +285,11 @@ export function describeEvent(event: TraceEvent): EventDescription | undefined {
         sentence: { key: 'input.traffic', params: { name: data.name, target: data.target, rate: data.ratePerSecond } },
       };
     default:
-      return data.type.startsWith('kubelet.') ? tellKubelet(event, data as KubeletEvent) : undefined;
+      return data.type.startsWith('kubelet.') ? describeKubeletEvent(event, data as KubeletEvent) : undefined;
   }
 }
 
-function tellKubelet({ machine }: TraceEvent, data: KubeletEvent): EventDescription | undefined {
+function describeKubeletEvent({ machine }: TraceEvent, data: KubeletEvent): EventDescription | undefined {
   switch (data.type) {
     case 'kubelet.pod-seen':
       if (data.source === 'file') return undefined;

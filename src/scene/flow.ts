@@ -15,15 +15,15 @@ export interface Hop extends WhyStep {
 }
 
 /** After the end the last consequences (endpoints, rules) are still told. */
-const afterglowMs = 5000;
-const mostHops = 120;
+const followAfterEndMs = 5000;
+const maxHops = 120;
 /** Every stored change searches the remembered requests, so a large rollout must forget the oldest. */
-const mostRequests = 64;
-const mostOtherPods = 6;
+const maxRequests = 64;
+const maxOtherPods = 6;
 const writes = new Set(['create', 'update', 'patch', 'delete', 'deletecollection']);
 const workloads = new Set(['deployments', 'replicasets', 'statefulsets', 'daemonsets', 'jobs', 'replicationcontrollers']);
 /** The controllers that appear in a flow. The others watch everything but do nothing relevant. */
-const toldControllers =
+const shownControllers =
   /^(deployment|replicaset|statefulset|daemonset|job|cronjob|replicationcontroller|endpointslice|taint-eviction|node-lifecycle|namespace|horizontalpodautoscal)/;
 
 interface Request {
@@ -46,7 +46,7 @@ export class Flow {
   readonly hops: Hop[] = [];
   private readonly trace: TraceStore;
   private readonly requests = new Map<EventId, Request>();
-  private readonly told = new Set<string>();
+  private readonly seenKeys = new Set<string>();
   private lead: Request | undefined;
   private leadKey = '';
   private leadIndex = Infinity;
@@ -77,7 +77,7 @@ export class Flow {
   }
 
   private push(event: TraceEvent, stage: Stage, text: Sentence): void {
-    if (this.hops.length >= mostHops) return;
+    if (this.hops.length >= maxHops) return;
     this.add(this.hop(event, stage, text));
   }
 
@@ -100,8 +100,8 @@ export class Flow {
   }
 
   private once(key: string): boolean {
-    if (this.told.has(key)) return false;
-    this.told.add(key);
+    if (this.seenKeys.has(key)) return false;
+    this.seenKeys.add(key);
     return true;
   }
 
@@ -121,7 +121,7 @@ export class Flow {
   }
 
   /** Whether a proposed write is the one that the person asked for. */
-  private isLeads(key: string | undefined): boolean {
+  private isLeadWrite(key: string | undefined): boolean {
     const { lead } = this;
     const parts = key === undefined || lead === undefined || lead.stored ? undefined : parseKey(key, null);
     return (
@@ -155,7 +155,7 @@ export class Flow {
   }
 
   see(event: TraceEvent): void {
-    if (this.finished && event.atMs > this.finishedMs + afterglowMs) return;
+    if (this.finished && event.atMs > this.finishedMs + followAfterEndMs) return;
     const data = event.data as TracedEvent;
     switch (data.type) {
       case 'kubectl.request':
@@ -195,13 +195,13 @@ export class Flow {
         return;
       }
       case 'etcd.proposed':
-        if (this.isLeads(data.key) && this.once('proposed')) {
+        if (this.isLeadWrite(data.key) && this.once('proposed')) {
           this.leadIndex = data.index;
           this.plain(event);
         }
         return;
       case 'etcd.appended':
-        if (data.index >= this.leadIndex && !this.told.has('committed') && this.once(`appended ${data.member}`)) this.plain(event);
+        if (data.index >= this.leadIndex && !this.seenKeys.has('committed') && this.once(`appended ${data.member}`)) this.plain(event);
         return;
       case 'etcd.committed':
         if (data.index >= this.leadIndex && this.once('committed')) this.plain(event);
@@ -271,7 +271,7 @@ export class Flow {
       this.reading.request = request;
     else if (!isWrite) return;
     this.requests.set(event.id, request);
-    if (this.requests.size > mostRequests) this.requests.delete(this.requests.keys().next().value as EventId);
+    if (this.requests.size > maxRequests) this.requests.delete(this.requests.keys().next().value as EventId);
     if (kind === 'lead') {
       this.lead = request;
       this.reading = undefined;
@@ -327,7 +327,7 @@ export class Flow {
         this.storedMs = event.atMs;
       }
       this.deleting = request.verb === 'delete';
-      if (resource === 'pods' && this.pod === '') this.lookAt(name);
+      if (resource === 'pods' && this.pod === '') this.followPod(name);
       if (this.once(`store ${key}`)) this.plain(event);
       return;
     }
@@ -347,10 +347,10 @@ export class Flow {
       return;
     }
     if (!this.isWorthAHop(key, change, who)) return;
-    if (change === 'create' && resource === 'pods' && this.pod === '') this.lookAt(name);
+    if (change === 'create' && resource === 'pods' && this.pod === '') this.followPod(name);
     this.push(event, 'controller', sentence(`write.${change}`, { who, kind, name }));
     if (change !== 'create') return;
-    this.told.add(`stored ${key}`);
+    this.seenKeys.add(`stored ${key}`);
     if (resource === 'pods') this.hasCreatedPods = true;
     this.release(key);
   }
@@ -368,7 +368,7 @@ export class Flow {
     }
   }
 
-  private lookAt(pod: string): void {
+  private followPod(pod: string): void {
     this.pod = pod;
   }
 
@@ -377,7 +377,7 @@ export class Flow {
     if (resource === 'endpointslices' || !(key === this.leadKey || workloads.has(resource) || resource === 'pods')) return;
     if (resource === 'pods' && this.pod !== '' && !key.endsWith(`/${this.pod}`)) return;
     const isPod = resource === 'pods';
-    if (key === this.leadKey ? !this.told.has('responded') : !this.told.has(`stored ${key}`) && change === 'ADDED') {
+    if (key === this.leadKey ? !this.seenKeys.has('responded') : !this.seenKeys.has(`stored ${key}`) && change === 'ADDED') {
       // The write has not been answered yet: told after it, as it is read.
       if (!(isPod && this.pod !== '')) this.early.push({ key, event });
       return;
@@ -419,14 +419,14 @@ export class Flow {
         return;
       case 'controller.decided':
         if (
-          toldControllers.test(data.controller) &&
+          shownControllers.test(data.controller) &&
           !/endpoint/.test(data.controller) &&
           this.once(`decided ${data.controller} ${data.action}`)
         )
           this.plain(event);
         return;
       case 'scheduler.decided':
-        if (this.pod === '') this.lookAt(data.pod);
+        if (this.pod === '') this.followPod(data.pod);
         if (this.isPod(data.pod, data.uid) && this.once(`decided ${data.node}`)) this.plain(event);
         return;
       case 'scheduler.bound':
@@ -445,22 +445,22 @@ export class Flow {
       case 'kubelet.backoff':
       case 'kubelet.probe':
       case 'kubelet.pod-removed':
-        if (this.pod === '' && data.type === 'kubelet.pod-seen' && data.source === 'api') this.lookAt(data.pod);
-        if (this.isPod(data.pod, data.uid)) this.onceTold(event);
+        if (this.pod === '' && data.type === 'kubelet.pod-seen' && data.source === 'api') this.followPod(data.pod);
+        if (this.isPod(data.pod, data.uid)) this.addOnce(event);
         return;
       case 'kubelet.status':
         if (!this.isPod(data.pod, data.uid)) return;
         if (data.ready) this.podReady = true;
-        if (!this.deleting && (data.ready || data.phase !== 'Pending')) this.onceTold(event);
+        if (!this.deleting && (data.ready || data.phase !== 'Pending')) this.addOnce(event);
         return;
       case 'containerd.sandbox':
       case 'containerd.sandbox-failed':
         if (!this.isPod(data.pod, '') && data.podUid !== this.podUid) return;
         if (data.type === 'containerd.sandbox' && data.change === 'created') this.hasSandbox = true;
-        this.onceTold(event);
+        this.addOnce(event);
         return;
       case 'calico.address':
-        if (this.isPod(data.pod, '')) this.onceTold(event);
+        if (this.isPod(data.pod, '')) this.addOnce(event);
         return;
       case 'containerd.pull-started':
       case 'containerd.pulled':
@@ -468,7 +468,7 @@ export class Flow {
         if (event.machine === this.node && this.hasSandbox && this.once(`${data.type} ${data.image}`)) this.plain(event);
         return;
       case 'kube-proxy.rules':
-        if (data.changes.length > 0 && this.told.has('endpoints seen') && this.once('rules')) this.plain(event);
+        if (data.changes.length > 0 && this.seenKeys.has('endpoints seen') && this.once('rules')) this.plain(event);
         else if (data.changes.length > 0 && (this.podReady || this.pod === '') && this.once('rules')) this.plain(event);
         return;
       default:
@@ -476,7 +476,7 @@ export class Flow {
     }
   }
 
-  private onceTold(event: TraceEvent): void {
+  private addOnce(event: TraceEvent): void {
     const told = describeEvent(event);
     if (
       told !== undefined &&
@@ -488,7 +488,7 @@ export class Flow {
   private otherPod(event: TraceEvent, pod: string, node: string): void {
     if (!this.once(`other ${pod}`)) return;
     this.otherPods++;
-    if (this.otherPods <= mostOtherPods) this.push(event, 'bind', sentence('flow.other-pod', { pod, node }));
+    if (this.otherPods <= maxOtherPods) this.push(event, 'bind', sentence('flow.other-pod', { pod, node }));
   }
 
   /** Ends the flow once the requested state is stored. */
@@ -512,7 +512,7 @@ export class Flow {
   }
 
   private judgeWorkload(event: TraceEvent, key: string, object: Stored): void {
-    if (this.deleting || !this.told.has('responded')) return;
+    if (this.deleting || !this.seenKeys.has('responded')) return;
     const { kind, name, resource } = objectOfKey(key);
     if (!workloads.has(resource)) return;
     const { spec, status } = object as {
@@ -542,7 +542,7 @@ export class Flow {
   private finish(event: TraceEvent, text: Sentence): void {
     this.finished = true;
     this.finishedMs = event.atMs;
-    const more = this.otherPods - mostOtherPods;
+    const more = this.otherPods - maxOtherPods;
     if (more > 0) this.push(event, 'status', sentence('flow.more-pods', { count: more }));
     this.push(event, 'done', text);
   }

@@ -19,7 +19,7 @@ export interface KeyEntry {
 }
 
 /** Leases and counters change for ever: of those only the newest versions are kept. */
-const mostVersions = 400;
+const maxVersions = 400;
 
 export class KeyStore {
   private readonly keys = new Map<string, KeyVersion[]>();
@@ -31,7 +31,7 @@ export class KeyStore {
     if (versions === undefined) this.keys.set(key, [version]);
     else {
       versions.push(version);
-      if (versions.length > mostVersions) versions.splice(1, mostVersions >> 1);
+      if (versions.length > maxVersions) versions.splice(1, maxVersions >> 1);
     }
   }
 

@@ -19,9 +19,9 @@ export interface Moment {
 }
 
 /** A quorum that is gone for less is an election, not a loss. */
-const quorumPatienceMs = 3000;
+const quorumGraceMs = 3000;
 /** A consequence without a causal chain, such as a timeout, is attributed to the last fault within this time. */
-const blameMs = 600_000;
+const attributionWindowMs = 600_000;
 const samePodMs = 60_000;
 
 const startingMs = 10_000;
@@ -74,7 +74,7 @@ export class Moments {
     const root = this.trace.root(event.id);
     if (root === event.id) return 0;
     const trouble = this.lastTrouble;
-    const recent = trouble !== undefined && event.atMs - trouble.atMs < blameMs ? trouble.id : 0;
+    const recent = trouble !== undefined && event.atMs - trouble.atMs < attributionWindowMs ? trouble.id : 0;
     // Attribute changes of leadership, quorum and node health to the recent fault, not to the task that noticed them.
     if (recent !== 0 && lane !== 'pod') return recent === event.id ? 0 : recent;
     if (root !== 0) return root;
@@ -149,7 +149,7 @@ export class Moments {
       default:
         break;
     }
-    if (this.leaderless !== undefined && !this.leaderless.told && event.atMs - this.leaderless.sinceMs > quorumPatienceMs) {
+    if (this.leaderless !== undefined && !this.leaderless.told && event.atMs - this.leaderless.sinceMs > quorumGraceMs) {
       this.leaderless.told = true;
       this.add(event, 'quorum', 'bad', sentence('moment.quorum-lost', { members: this.members.size, sinceMs: this.leaderless.sinceMs }));
     }
@@ -299,10 +299,10 @@ export class Moments {
     this.pods.set(name, state);
   }
 
-  private readonly lately = new Map<string, number>();
+  private readonly lastReportedMs = new Map<string, number>();
   private once(key: string, atMs: number): boolean {
-    const before = this.lately.get(key);
-    this.lately.set(key, atMs);
+    const before = this.lastReportedMs.get(key);
+    this.lastReportedMs.set(key, atMs);
     return before === undefined || atMs - before > samePodMs;
   }
 

@@ -16,7 +16,7 @@ export interface Provenance {
   readonly latest: EventId;
 }
 
-const mostEntries = 40_000;
+const maxEntries = 40_000;
 
 export class SceneStore {
   private readonly live = new Map<string, SceneRecord>();
@@ -29,7 +29,7 @@ export class SceneStore {
   private grainMs = 1000;
   private readonly limit: number;
 
-  constructor(limit = mostEntries) {
+  constructor(limit = maxEntries) {
     this.limit = limit;
   }
 

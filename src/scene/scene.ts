@@ -25,8 +25,8 @@ export interface SceneSetup {
 }
 
 /** Messages seen since they were last taken: a bounded list, the newest win. */
-const mostFlights = 400;
-const mostFlows = 200;
+const maxFlights = 400;
+const maxFlows = 200;
 
 export class Scene {
   readonly trace = new TraceStore();
@@ -51,7 +51,7 @@ export class Scene {
   private readonly wires = new WireFold();
   private readonly stored: StoreFold;
   private readonly revisions = new Revisions();
-  private readonly lives = new Map<string, EventId[]>();
+  private readonly podHistories = new Map<string, EventId[]>();
   /** Counts events other than idle background activity. */
   interesting = 0;
 
@@ -93,7 +93,7 @@ export class Scene {
       if (flow !== undefined && !isRoot) flow.see(event);
     }
     if (!isRoot) this.stories.see(event);
-    if (keeps(event, type, root)) this.trace.keep(event);
+    if (isPermanent(event, type, root)) this.trace.keep(event);
   }
 
   /** An input's first event is a root, even if the kernel gave it an unrelated earlier cause. */
@@ -111,7 +111,7 @@ export class Scene {
       this.flows.set(event.id, flow);
       this.stories.command(event, flow);
       this.moments.line(event);
-      if (this.flows.size > mostFlows)
+      if (this.flows.size > maxFlows)
         for (const id of this.flows.keys()) {
           this.flows.delete(id);
           break;
@@ -127,7 +127,7 @@ export class Scene {
     if (message.family === 'raft') this.stories.raft(event, message);
     if (!this.families.has(message.family) || (message.from.machine === message.to.machine && message.from.process === message.to.process))
       return;
-    if (this.flights.length >= mostFlights) this.flights.splice(0, mostFlights >> 1);
+    if (this.flights.length >= maxFlights) this.flights.splice(0, maxFlights >> 1);
     this.flights.push(event);
   }
 
@@ -181,17 +181,17 @@ export class Scene {
         break;
     }
     this.moments.see(event);
-    this.noteLife(event);
+    this.addToPodHistory(event);
   }
 
   /** Adds the event to the history of the pod that it names. */
-  private noteLife(event: TraceEvent): void {
+  private addToPodHistory(event: TraceEvent): void {
     const { pod } = event.data as { readonly pod?: unknown };
-    if (typeof pod !== 'string' || !lifeTypes.test(event.data.type) || !keeps(event, event.data.type, 1)) return;
-    let life = this.lives.get(pod);
-    if (life === undefined) this.lives.set(pod, (life = []));
+    if (typeof pod !== 'string' || !podEventTypes.test(event.data.type) || !isPermanent(event, event.data.type, 1)) return;
+    let life = this.podHistories.get(pod);
+    if (life === undefined) this.podHistories.set(pod, (life = []));
     life.push(event.id);
-    if (life.length > mostOfLife) life.splice(mostOfLife >> 1, mostOfLife >> 2);
+    if (life.length > maxPodHistory) life.splice(maxPodHistory >> 1, maxPodHistory >> 2);
   }
 
   private foldStored(event: TraceEvent): void {
@@ -238,7 +238,7 @@ export class Scene {
         leadsTo(this.trace, origin.created, origin.latest) || this.trace.root(origin.created) === 0 ? origin.latest : origin.created,
       );
     // The chain that created the pod, followed by its later events.
-    const since = this.lives.get(`${record.namespace}/${record.name}`) ?? [];
+    const since = this.podHistories.get(`${record.namespace}/${record.name}`) ?? [];
     return [
       ...why(this.trace, origin.created),
       ...stepsOf(
@@ -263,8 +263,8 @@ export class Scene {
 }
 
 const noEvents: readonly TraceEvent[] = [];
-const lifeTypes = /^(scheduler|kubelet|containerd|calico)\./;
-const mostOfLife = 60;
+const podEventTypes = /^(scheduler|kubelet|containerd|calico)\./;
+const maxPodHistory = 60;
 
 /**
  * Traces a stored change back to its request by key and revision. Raft batches writes, so the kernel's cause would be whichever message
@@ -304,7 +304,7 @@ function isOutsideWrite({ data }: TraceEvent): boolean {
 }
 
 /** Whether the event stays in the trace permanently. Background activity (leases, reads, unchanged probes) does not. */
-function keeps(event: TraceEvent, type: string, root: EventId): boolean {
+function isPermanent(event: TraceEvent, type: string, root: EventId): boolean {
   switch (type) {
     case 'net.opened':
     case 'net.closed':

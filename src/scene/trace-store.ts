@@ -8,7 +8,7 @@ const chunkSize = 1 << chunkBits;
 const chunkMask = chunkSize - 1;
 const recentSize = 1 << 15;
 const recentMask = recentSize - 1;
-const mostKept = 200_000;
+const maxKept = 200_000;
 
 interface Chunk {
   readonly causes: Int32Array;
@@ -75,8 +75,8 @@ export class TraceStore {
 
   keep(event: TraceEvent): void {
     this.kept.set(event.id, event);
-    if (this.kept.size <= mostKept) return;
-    let drop = mostKept >> 2;
+    if (this.kept.size <= maxKept) return;
+    let drop = maxKept >> 2;
     for (const id of this.kept.keys()) {
       if (drop-- === 0) break;
       this.kept.delete(id);
@@ -102,10 +102,10 @@ export class TraceStore {
   }
 
   /** The nearest event at or before `id` in its chain of causes with this type. */
-  ancestor(id: EventId, type: string, mostSteps = 64): EventId {
+  ancestor(id: EventId, type: string, maxSteps = 64): EventId {
     const code = this.typeCodes.get(type);
     if (code === undefined) return 0;
-    for (let at = id, steps = 0; at !== 0 && steps < mostSteps; at = this.cause(at), steps++) {
+    for (let at = id, steps = 0; at !== 0 && steps < maxSteps; at = this.cause(at), steps++) {
       if (this.chunks[at >> chunkBits]?.types[at & chunkMask] === code) return at;
     }
     return 0;

@@ -12,12 +12,12 @@ export interface WhyStep {
   readonly sentence: Sentence;
 }
 
-const mostSteps = 20_000;
+const maxSteps = 20_000;
 
 /** The ids of the chain, newest first; ends at the root or where the record of causes ends. */
 function chainOf(trace: TraceStore, of: EventId): readonly EventId[] {
   const chain: EventId[] = [];
-  for (let at = of; at !== 0 && chain.length < mostSteps; at = trace.cause(at)) chain.push(at);
+  for (let at = of; at !== 0 && chain.length < maxSteps; at = trace.cause(at)) chain.push(at);
   return chain;
 }
 
@@ -25,7 +25,7 @@ function chainOf(trace: TraceStore, of: EventId): readonly EventId[] {
 export function leadsTo(trace: TraceStore, cause: EventId, of: EventId): boolean {
   if (cause === 0) return false;
   let steps = 0;
-  for (let at = of; at >= cause && steps < mostSteps; at = trace.cause(at), steps++) if (at === cause) return true;
+  for (let at = of; at >= cause && steps < maxSteps; at = trace.cause(at), steps++) if (at === cause) return true;
   return false;
 }
 
@@ -72,19 +72,23 @@ export function stepsOf(trace: TraceStore, chain: readonly EventId[]): readonly 
     if (insideRequest.has(data.type) && !isLast) continue;
     if (data.type === 'process.exited' && data.code === 0 && !isLast) continue;
     if (data.type === 'kubelet.status' && data.phase === 'Pending' && !isLast) continue;
-    let told: Sentence | undefined;
-    if (data.type === 'apiserver.stored') told = writing(user, data.key, data.change);
+    let description: Sentence | undefined;
+    if (data.type === 'apiserver.stored') description = writing(user, data.key, data.change);
     else if (data.type === 'etcd.revision') {
       const change = data.changes[0];
       if (change === undefined) continue;
       const write = change.prev === null ? 'create' : 'update';
-      told = writing(user, change.key, change.value === null ? 'delete' : write);
-    } else told = describeEvent(event)?.sentence;
-    if (told === undefined) continue;
+      description = writing(user, change.key, change.value === null ? 'delete' : write);
+    } else description = describeEvent(event)?.sentence;
+    if (description === undefined) continue;
     const last = steps.at(-1);
-    if (last !== undefined && last.sentence.key === told.key && JSON.stringify(last.sentence.params) === JSON.stringify(told.params))
+    if (
+      last !== undefined &&
+      last.sentence.key === description.key &&
+      JSON.stringify(last.sentence.params) === JSON.stringify(description.params)
+    )
       continue;
-    steps.push({ event: id, atMs: event.atMs, machine: event.machine, process: event.process, sentence: told });
+    steps.push({ event: id, atMs: event.atMs, machine: event.machine, process: event.process, sentence: description });
   }
   return steps;
 }

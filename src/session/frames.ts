@@ -10,7 +10,7 @@ import type { Flight, Frame, FromSession } from './protocol.ts';
 const frameMs = 15;
 /** The same while the simulation cannot keep up: fewer frames leave it more time. */
 const busyFrameMs = 200;
-const mostFlightsPerFrame = 120;
+const maxFlightsPerFrame = 120;
 const noFlights: readonly Flight[] = [];
 
 export class Frames {
@@ -54,7 +54,7 @@ export class Frames {
     const { store } = live.scene;
     const diff: SceneDiff = player.isPast ? store.moveTo(player.shownMs) : store.moveToEnd();
     this.measure(sinceMs);
-    const story = player.told.takeNews(player.findStory, player.isSearching);
+    const story = player.told.takeUpdate(player.findStory, player.isSearching);
     const frame: Frame = {
       seq: ++this.seq,
       nowMs: player.shownMs,
@@ -96,7 +96,7 @@ export class Frames {
   private freshFlights(live: LiveRun): readonly Flight[] {
     const due = live.scene.takeFlights();
     if (this.player.isPast) return noFlights;
-    return due.slice(-mostFlightsPerFrame).map(flightOf);
+    return due.slice(-maxFlightsPerFrame).map(flightOf);
   }
 }
 

@@ -20,15 +20,15 @@ const start = (each: Run): ToSession => ({
 /** A session behind a gate, as in the page's worker. */
 function gated(): { readonly page: Driver; readonly gate: LazyCodeGate; readonly said: FromSession[] } {
   const page = new Driver(openCluster);
-  const said: FromSession[] = [];
+  const output: FromSession[] = [];
   const gate = new LazyCodeGate(
     (message) => {
       page.session.receive(message);
       page.settle();
     },
-    (message) => said.push(message),
+    (message) => output.push(message),
   );
-  return { page, gate, said };
+  return { page, gate, said: output };
 }
 
 describe('before the tools are there', () => {
@@ -97,13 +97,13 @@ describe('before the tools are there', () => {
 });
 
 it('when they do not come, the cluster goes on and a command is refused with the reason', () => {
-  const { page, gate, said } = gated();
+  const { page, gate, said: output } = gated();
   gate.receive(start(run));
   gate.receive(action);
   gate.fail('offline');
   gate.receive(action);
   const refused = { kind: 'refused', id: 900, refusal: { key: 'no-tools', params: {} } };
-  expect(said).toEqual([{ kind: 'tools', problem: 'offline' }, refused, refused]);
+  expect(output).toEqual([{ kind: 'tools', problem: 'offline' }, refused, refused]);
   const atMs = page.frame.nowMs;
   page.pass(500);
   expect(page.frame.nowMs).toBeGreaterThan(atMs);

@@ -24,14 +24,14 @@ export class LazyCodeGate {
 
   open(): void {
     this.state = 'here';
-    this.letGo();
+    this.releaseHeld();
   }
 
   /** Loading failed: the cluster keeps running, but commands are refused. */
   fail(problem: string): void {
     this.state = 'failed';
     this.answer({ kind: 'tools', problem });
-    this.letGo();
+    this.releaseHeld();
   }
 
   /** Called when another run starts: drops the held commands and delivers the held queries. */
@@ -41,7 +41,7 @@ export class LazyCodeGate {
     for (const message of held) if (message.kind === 'query') this.deliver(message);
   }
 
-  private letGo(): void {
+  private releaseHeld(): void {
     const { held } = this;
     this.held = [];
     for (const message of held) this.receive(message);

@@ -40,20 +40,20 @@ export interface LinkProblem {
   readonly params: Readonly<Record<string, string | number>>;
 }
 
-const mostCharacters = 200_000;
-const mostBytes = 4 * 1024 * 1024;
+const maxCharacters = 200_000;
+const maxBytes = 4 * 1024 * 1024;
 /** A run is played again up to the moment of its link: a day takes a few minutes. */
-const mostDays = 7;
+const maxDays = 7;
 const dayMs = 86_400_000;
 /** The page must draw every node of a link. */
-const mostNodes = 200;
+const maxNodes = 200;
 
-const few = (from: number) => v.pipe(v.number(), v.integer(), v.minValue(from), v.maxValue(9));
+const smallCount = (from: number) => v.pipe(v.number(), v.integer(), v.minValue(from), v.maxValue(9));
 const shapeSchema = v.strictObject({
-  masters: few(1),
-  etcdMachines: v.optional(few(0)),
+  masters: smallCount(1),
+  etcdMachines: v.optional(smallCount(0)),
   workers: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(200)),
-  zones: v.optional(few(1)),
+  zones: v.optional(smallCount(1)),
   zoneLatencyMs: v.optional(v.pipe(v.number(), v.minValue(0), v.maxValue(10_000))),
   hardWay: v.optional(v.boolean()),
   etcdArgs: v.optional(v.pipe(v.array(v.pipe(v.string(), v.maxLength(10_000))), v.maxLength(50))),
@@ -103,13 +103,13 @@ export function decodeLink(link: string): { readonly value?: LinkedRun; readonly
   });
   if (link === '' || !/^[A-Za-z0-9_-]+$/.test(link))
     return problem('link.not-a-link', 'this is no link to a run: it holds other characters than a link does');
-  if (link.length > mostCharacters)
-    return problem('link.too-long', `this link is too long: ${link.length} characters, at most ${mostCharacters}`);
+  if (link.length > maxCharacters)
+    return problem('link.too-long', `this link is too long: ${link.length} characters, at most ${maxCharacters}`);
   const bytes = decodeBase64Bytes(link.replaceAll('-', '+').replaceAll('_', '/') + '='.repeat((4 - (link.length % 4)) % 4));
   if (bytes === undefined) return problem('link.damaged', 'this link is damaged: a part of it is missing');
   let value: unknown;
   try {
-    const room = new Uint8Array(mostBytes);
+    const room = new Uint8Array(maxBytes);
     value = JSON.parse(strFromU8(inflateSync(Uint8Array.from(bytes), { out: room }))) as unknown;
   } catch {
     return problem('link.damaged', 'this link is damaged: a part of it is missing or was changed');
@@ -130,20 +130,20 @@ export function decodeLink(link: string): { readonly value?: LinkedRun; readonly
 /** Checks that a well-formed run is within the page's limits. */
 function findImpossible({ run, momentMs = 0 }: LinkedRun): LinkProblem | undefined {
   const lastMs = Math.max(momentMs, ...run.inputs.map((input) => input.atMs));
-  if (lastMs > mostDays * dayMs) {
+  if (lastMs > maxDays * dayMs) {
     const days = Math.round(lastMs / dayMs);
     return {
       key: 'link.too-late',
-      message: `this link shows day ${days} of a run, which would take too long to play; at most ${mostDays} days`,
-      params: { days, most: mostDays },
+      message: `this link shows day ${days} of a run, which would take too long to play; at most ${maxDays} days`,
+      params: { days, most: maxDays },
     };
   }
   const { nodes = 0 } = run;
-  if (nodes > mostNodes)
+  if (nodes > maxNodes)
     return {
       key: 'link.too-many-nodes',
-      message: `this link asks for ${nodes} nodes; a page shows at most ${mostNodes}`,
-      params: { nodes, most: mostNodes },
+      message: `this link asks for ${nodes} nodes; a page shows at most ${maxNodes}`,
+      params: { nodes, most: maxNodes },
     };
   const topology = run.shape === undefined ? createTopology(run.preset, run) : shapedTopology('shape', run.shape);
   const machines = new Set(topology.machines.map((machine) => machine.name));

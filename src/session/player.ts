@@ -10,7 +10,7 @@ const idleFactor = 25;
 const searchLimitMs = 900_000;
 /** A longer command (a watch, a wait) continues when playback resumes. */
 const answerLimitMs = 20_000;
-const stepsPerLook = 128;
+const stepsPerClockCheck = 128;
 
 type Goal =
   | { readonly kind: 'story'; readonly count: number; readonly untilMs: number }
@@ -79,7 +79,7 @@ export class Player {
   }
 
   /** Called after a command was performed. */
-  noteDeed(): void {
+  noteCommand(): void {
     const { live } = this;
     if (live === undefined) return;
     this.touch();
@@ -278,7 +278,7 @@ export class Player {
     let count = 0;
     let isOver = false;
     return () => {
-      if (isOver || ++count < stepsPerLook) return isOver;
+      if (isOver || ++count < stepsPerClockCheck) return isOver;
       count = 0;
       isOver = realMs() >= until;
       return isOver;

@@ -134,7 +134,7 @@ function listEvents(live: LiveRun, query: Query & { readonly query: 'events' }):
     found.push(event);
   }
   return found.slice(-query.limit).map((event) => {
-    const told = describeEvent(event);
+    const description = describeEvent(event);
     return {
       id: event.id,
       atMs: event.atMs,
@@ -143,7 +143,7 @@ function listEvents(live: LiveRun, query: Query & { readonly query: 'events' }):
       cause: event.cause,
       type: event.data.type,
       data: small(event),
-      ...(told === undefined ? {} : { sentence: told.sentence, stage: told.stage }),
+      ...(description === undefined ? {} : { sentence: description.sentence, stage: description.stage }),
     };
   });
 }

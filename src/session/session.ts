@@ -19,7 +19,7 @@ export interface SessionOptions {
 }
 
 /** Real time that passed unseen (a hidden tab, a debugger) counts for no more than this. */
-const longestPassMs = 100;
+const maxPassMs = 100;
 /** How often the page is told how far a replay has got, in real milliseconds. */
 const progressMs = 150;
 
@@ -131,7 +131,7 @@ export class Session {
   private act(live: LiveRun, id: number, command: Command, isTold: boolean): void {
     try {
       const { event, atMs } = live.perform(command);
-      this.player.noteDeed();
+      this.player.noteCommand();
       this.send({ kind: 'accepted', id, event, atMs });
       if (isTold) this.player.tell(event);
       else if (command.do === 'run') this.player.answerLine();
@@ -283,7 +283,7 @@ export class Session {
   advance(): void {
     if (this.isDead) return;
     const now = this.realMs();
-    const passedMs = Math.min(longestPassMs, Math.max(0, now - this.lastRealMs));
+    const passedMs = Math.min(maxPassMs, Math.max(0, now - this.lastRealMs));
     this.lastRealMs = now;
     this.guard(() => {
       if (this.replay !== undefined) this.workReplay(this.replay);

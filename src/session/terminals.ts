@@ -14,9 +14,9 @@ interface Shell {
   readonly input: Mailbox<string>;
 }
 
-const mostOutputs = 4000;
+const maxOutputs = 4000;
 /** Lines from buttons do not wait for a command that has run for this long (virtual time). */
-const lastingMs = 2000;
+const longRunningMs = 2000;
 
 export class Terminals {
   readonly outputs: TerminalOutput[] = [];
@@ -50,7 +50,7 @@ export class Terminals {
     }
     this.fresh.push(output);
     this.outputs.push(output);
-    if (this.outputs.length > mostOutputs) this.outputs.splice(0, mostOutputs >> 2);
+    if (this.outputs.length > maxOutputs) this.outputs.splice(0, maxOutputs >> 2);
   }
 
   private shell(machine: string): Shell {
@@ -90,7 +90,7 @@ export class Terminals {
    */
   run(machine: string, line: string, stdin: string | undefined): void {
     const busyMs = this.busyMs(machine);
-    const isBeside = busyMs !== undefined && (stdin !== undefined || busyMs >= lastingMs);
+    const isBeside = busyMs !== undefined && (stdin !== undefined || busyMs >= longRunningMs);
     if (busyMs !== undefined && !isBeside) return this.type(machine, `${line}\n`);
     const { input } = isBeside ? this.start(machine) : this.shell(machine);
     input.put(`${line}\n`);

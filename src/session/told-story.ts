@@ -53,7 +53,7 @@ export class ToldStory {
   }
 
   /** The update for the page: undefined if nothing changed since the last call, null if the story was left. */
-  takeNews(find: FindStory, isSearching: boolean): ShownStory | null | undefined {
+  takeUpdate(find: FindStory, isSearching: boolean): ShownStory | null | undefined {
     const story = this.story(find);
     if (story === undefined) {
       const had = this.sent !== undefined || this.isMissing;

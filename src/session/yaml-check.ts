@@ -14,7 +14,7 @@ export interface YamlProblem {
   readonly params: Readonly<Record<string, string | number>>;
 }
 
-const mostProblems = 50;
+const maxProblems = 50;
 
 class Checker {
   readonly problems: YamlProblem[] = [];
@@ -23,7 +23,7 @@ class Checker {
 
   /** Whether this check could find new problems. */
   private isNew(node: YamlNode, against: Definition | 'document'): boolean {
-    if (this.problems.length >= mostProblems) return false;
+    if (this.problems.length >= maxProblems) return false;
     const before = this.checked.get(node);
     if (before === undefined) this.checked.set(node, new Set([against]));
     else if (before.has(against)) return false;
@@ -38,7 +38,7 @@ class Checker {
     params: Readonly<Record<string, string | number>>,
     severity: 'error' | 'warning' = 'error',
   ): void {
-    if (this.problems.length >= mostProblems) return;
+    if (this.problems.length >= maxProblems) return;
     const { start } = node;
     const oneLine = node.kind === 'scalar' && node.end.line === start.line;
     this.problems.push({
@@ -88,7 +88,7 @@ class Checker {
     if (!this.isNew(node, definition)) return;
     const seen = new Set<string>();
     for (const { key, value } of node.entries) {
-      if (this.problems.length >= mostProblems) return;
+      if (this.problems.length >= maxProblems) return;
       const name = key.kind === 'scalar' ? key.text : '';
       if (name === '<<') continue;
       const field = definition.fields.get(name);
@@ -96,7 +96,7 @@ class Checker {
       if (seen.has(name)) this.add(key, 'yaml.duplicate-field', `key "${name}" already set in map`, { field: here });
       seen.add(name);
       if (field === undefined) {
-        const near = nearest(name, definition.fields.keys());
+        const near = closestField(name, definition.fields.keys());
         this.add(
           key,
           near === undefined ? 'yaml.unknown-field' : 'yaml.unknown-field-near',
@@ -171,14 +171,14 @@ class Checker {
   }
 
   private wrong(node: YamlNode, path: string, type: string): void {
-    let is = 'list';
-    if (node.kind === 'scalar') is = typeNameOf(toValue(node));
-    else if (node.kind === 'mapping') is = 'object';
+    let actualType = 'list';
+    if (node.kind === 'scalar') actualType = typeNameOf(toValue(node));
+    else if (node.kind === 'mapping') actualType = 'object';
     this.add(
       node,
       'yaml.wrong-type',
-      `${path} must be ${/^[aeio]/.test(type) ? 'an' : 'a'} ${type}, not ${/^[aeio]/.test(is) ? 'an' : 'a'} ${is}`,
-      { field: path, type, is },
+      `${path} must be ${/^[aeio]/.test(type) ? 'an' : 'a'} ${type}, not ${/^[aeio]/.test(actualType) ? 'an' : 'a'} ${actualType}`,
+      { field: path, type, is: actualType },
     );
   }
 }
@@ -199,7 +199,7 @@ function textOf(node: YamlNode | undefined): string | undefined {
 }
 
 /** The field that was probably meant: at most two letters away. */
-function nearest(name: string, fields: Iterable<string>): string | undefined {
+function closestField(name: string, fields: Iterable<string>): string | undefined {
   let best: string | undefined;
   let least = name.length < 5 ? 2 : 3;
   for (const field of fields) {

@@ -156,14 +156,14 @@ describe('http over the simulated network', () => {
     ],
     ['something else before TLS', 'request', 443, ['hostName\n'], ' | '],
   ] as const)('answers typed text: %s', (_, clientAuth, port, lines, expected) => {
-    const said = run(clientAuth, function* (host) {
+    const output = run(clientAuth, function* (host) {
       const connection = yield* host.network.dial(`10.0.0.1:${port}`);
       for (const line of lines) connection.send(line);
       const text = ((yield* connection.receive()) as string | undefined) ?? '';
       yield* connection.receive(1000);
       return [`${text.split('\r\n')[0] ?? ''} | ${text.split('\r\n\r\n')[1] ?? ''}`, connection.open];
     });
-    expect(said).toEqual([expected, false]);
+    expect(output).toEqual([expected, false]);
   });
   it('is refused where nobody listens', () => {
     expect(

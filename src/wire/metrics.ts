@@ -98,8 +98,8 @@ export function family(type: Family['type'], name: string, help: string, samples
 }
 
 export function metricsText(families: readonly Family[]): string {
-  const said = families.filter(({ samples }) => samples.length > 0).sort((a, b) => (a.name < b.name ? -1 : 1));
-  return said
+  const nonEmpty = families.filter(({ samples }) => samples.length > 0).sort((a, b) => (a.name < b.name ? -1 : 1));
+  return nonEmpty
     .map(({ name, type, help, samples }) => `# HELP ${name} ${escaped(help)}\n# TYPE ${name} ${type}\n${samplesText(name, samples)}`)
     .join('');
 }

@@ -183,7 +183,7 @@ export function encodePem(label: PemLabel, value: unknown): string {
 
 /** Cache of parsed PEM. All programs read the same few CAs repeatedly, and the results are immutable. */
 const read = new Map<PemLabel, Map<string, readonly unknown[]>>();
-const mostRead = 256;
+const maxCachedPems = 256;
 
 /** Every block of the text with that label, decoded; [] when there is none or it is broken. */
 function decodePem<T>(label: PemLabel, text: string): readonly T[] {
@@ -191,7 +191,7 @@ function decodePem<T>(label: PemLabel, text: string): readonly T[] {
   if (ofLabel === undefined) read.set(label, (ofLabel = new Map()));
   let found = ofLabel.get(text);
   if (found === undefined) {
-    if (ofLabel.size >= mostRead) ofLabel.clear();
+    if (ofLabel.size >= maxCachedPems) ofLabel.clear();
     ofLabel.set(text, (found = readPem(label, text)));
   }
   return found as readonly T[];

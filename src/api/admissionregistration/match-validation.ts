@@ -5,7 +5,7 @@ import { checkOneOf, checkText, duplicate, invalid, notSupported, required, tooM
 import { validateLabelSelector } from '../validation/selector.ts';
 
 const operations = ['*', 'CONNECT', 'CREATE', 'DELETE', 'UPDATE'];
-const mostConditions = 64;
+const maxConditions = 64;
 
 export function validateRule(errors: FieldErrors, rule: NamedRuleWithOperations, at: string): void {
   const only = (values: readonly string[] | undefined, name: string, what: string): void => {
@@ -77,7 +77,7 @@ export function validateMatchResources(errors: FieldErrors, match: MatchResource
 /** All but the expressions themselves, which the API server compiles. */
 export function validateMatchConditions(errors: FieldErrors, conditions: readonly MatchCondition[] | undefined, at: string): void {
   if (conditions === undefined) return;
-  if (conditions.length > mostConditions) errors.push(tooMany(at, conditions.length, mostConditions));
+  if (conditions.length > maxConditions) errors.push(tooMany(at, conditions.length, maxConditions));
   conditions.forEach(({ name, expression }, index) => {
     if ((expression ?? '').trim() === '') errors.push(required(`${at}[${index}].expression`));
     if (!name) errors.push(required(`${at}[${index}].name`));

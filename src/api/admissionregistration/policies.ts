@@ -22,7 +22,7 @@ import { validateConditions } from '../validation/status.ts';
 
 const shared = { group: 'admissionregistration.k8s.io', categories: ['api-extensions'], namespaced: false, generation: true } as const;
 const unset = '<unset>';
-const mostAuditAnnotations = 20;
+const maxAuditAnnotations = 20;
 
 const defaultMatch = (match: MatchResources): MatchResources => {
   const scoped = (rules: NonNullable<MatchResources['resourceRules']>) => mapSame(rules, (rule) => fill(rule, { scope: '*' }));
@@ -67,8 +67,8 @@ function validateValidations(errors: FieldErrors, { validations, auditAnnotation
     else if (/[\n\r]/.test((message ?? '').trim())) errors.push(invalid(`${at}.message`, message, 'message must not contain line breaks'));
     checkOneOf(errors, reason, `${at}.reason`, ['Forbidden', 'Invalid', 'RequestEntityTooLarge']);
   });
-  if ((auditAnnotations ?? []).length > mostAuditAnnotations)
-    errors.push(invalid('spec.auditAnnotations', auditAnnotations, `must not have more than ${mostAuditAnnotations} auditAnnotations`));
+  if ((auditAnnotations ?? []).length > maxAuditAnnotations)
+    errors.push(invalid('spec.auditAnnotations', auditAnnotations, `must not have more than ${maxAuditAnnotations} auditAnnotations`));
   auditAnnotations?.forEach(({ key = '', valueExpression }, index) => {
     const at = `spec.auditAnnotations[${index}]`;
     if (policyName === '') errors.push(invalid(`${at}.key`, key, 'requires metadata.name be non-empty'));

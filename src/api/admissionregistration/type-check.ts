@@ -8,7 +8,7 @@ import { findResource } from '../registry.ts';
 import { compileVariables, environmentOf } from './environment.ts';
 import type { AdmissionPolicy, PolicySpec } from './types.ts';
 
-const mostTypes = 10;
+const maxTypes = 10;
 
 interface CheckedType {
   /** `apps/v1, Kind=Deployment` */
@@ -56,7 +56,7 @@ function matchedTypes(spec: PolicySpec): readonly CheckedType[] {
           const definition = kind === undefined ? undefined : findKindDefinition(apiVersion, kind);
           if (definition === undefined) continue;
           const text = `${group === '' ? `/${version}` : apiVersion}, Kind=${kind as string}`;
-          if (found.size < mostTypes) found.set(text, { text, type: typeOfDefinition(definition) });
+          if (found.size < maxTypes) found.set(text, { text, type: typeOfDefinition(definition) });
         }
   }
   return [...found.values()].sort((a, b) => (a.text < b.text ? -1 : 1));

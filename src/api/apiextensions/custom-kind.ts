@@ -215,7 +215,7 @@ function adviseFinalizers({ metadata }: ApiObject, old: ApiObject | undefined, w
   }
 }
 
-const blocking = new Set<FieldError['type']>(['Required', 'NotSupported', 'TooLong', 'TooMany', 'TypeInvalid']);
+const blockingErrorTypes = new Set<FieldError['type']>(['Required', 'NotSupported', 'TooLong', 'TooMany', 'TypeInvalid']);
 const unchecked: FieldError = {
   type: 'Invalid',
   field: '<nil>',
@@ -243,7 +243,7 @@ function validateStructure(
 ): void {
   validateLists(value, root, '', errors);
   if (!root.hasRules) return;
-  if (errors.some((each) => blocking.has(each.type))) return void errors.push(unchecked);
+  if (errors.some((each) => blockingErrorTypes.has(each.type))) return void errors.push(unchecked);
   const run: RuleRun = { errors, warnings: [], budget: { left: runtimeCostBudget } };
   runRules(value, root, '', run, before, true);
   for (const text of run.warnings) warn(text);

@@ -38,8 +38,8 @@ const formats: Readonly<Record<string, (text: string) => boolean>> = {
 };
 
 /** Known formats that accept any text here. */
-const unjudged: readonly string[] = ['bsonobjectid', 'isbn', 'isbn10', 'isbn13', 'rgbcolor', 'password'];
-export const isKnownFormat = (format: string): boolean => Object.hasOwn(formats, format) || unjudged.includes(format);
+const uncheckedFormats: readonly string[] = ['bsonobjectid', 'isbn', 'isbn10', 'isbn13', 'rgbcolor', 'password'];
+export const isKnownFormat = (format: string): boolean => Object.hasOwn(formats, format) || uncheckedFormats.includes(format);
 
 export function fitsFormat(format: string, text: string): boolean {
   const check = Object.hasOwn(formats, format) ? formats[format] : undefined;

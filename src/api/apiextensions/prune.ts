@@ -2,7 +2,7 @@
 import type { Json } from '../meta/object.ts';
 import { isList, isObject, withField, type JsonObject, type SchemaNode } from './schema-node.ts';
 
-const always = new Set(['apiVersion', 'kind', 'metadata']);
+const neverPruned = new Set(['apiVersion', 'kind', 'metadata']);
 
 /**
  * `unknown` collects the removed paths: `spec.a.b`, `spec.list[0].c`. At the root and in embedded resources the type and metadata stay.
@@ -27,12 +27,12 @@ export function prune(value: Json, schema: SchemaNode | undefined, isRoot: boole
 function pruneObject(value: JsonObject, schema: SchemaNode, isResource: boolean, unknown: string[], path: string): Json {
   let result = value;
   for (const key of Object.keys(value)) {
-    if (isResource && always.has(key)) continue;
+    if (isResource && neverPruned.has(key)) continue;
     const old = value[key] as Json;
     const where = path === '' ? key : `${path}.${key}`;
     const property = schema.properties.get(key);
-    const its = schema.field(key)?.props;
-    if (old === null && its !== undefined && its.nullable !== true && its.default === undefined) {
+    const fieldSchema = schema.field(key)?.props;
+    if (old === null && fieldSchema !== undefined && fieldSchema.nullable !== true && fieldSchema.default === undefined) {
       // As in Go, drop the null. A null with a default is replaced during defaulting.
       result = withField(result, key, undefined);
     } else if (property !== undefined) {

@@ -15,16 +15,16 @@ const advice = '(try simplifying the rule, or adding maxItems, maxProperties, an
 
 /** How large a value may become, and the fewest bytes that it takes in a request. */
 interface Measure extends Extent {
-  readonly leastBytes: number;
+  readonly minBytes: number;
 }
 
-const stringKey: Measure = { max: 0, leastBytes: 2 };
+const stringKey: Measure = { max: 0, minBytes: 2 };
 const known = new WeakMap<SchemaNode, Measure>();
 
 function measureOf(node: SchemaNode, isRoot = false): Measure {
   const memo = isRoot ? undefined : known.get(node);
   if (memo !== undefined) return memo;
-  const measure = node.intOrString ? { max: textMax(node, requestBytes - 2), leastBytes: 1 } : measureByType(node, isRoot);
+  const measure = node.intOrString ? { max: textMax(node, requestBytes - 2), minBytes: 1 } : measureByType(node, isRoot);
   if (!isRoot) known.set(node, measure);
   return measure;
 }
@@ -38,14 +38,14 @@ function measureByType(node: SchemaNode, isRoot: boolean): Measure {
   switch (node.type) {
     case 'array': {
       const item = node.items === undefined ? undefined : measureOf(node.items);
-      return { max: Math.max(0, props.maxItems ?? Math.floor((requestBytes - 2) / ((item?.leastBytes ?? 0) + 1))), leastBytes: 2, item };
+      return { max: Math.max(0, props.maxItems ?? Math.floor((requestBytes - 2) / ((item?.minBytes ?? 0) + 1))), minBytes: 2, item };
     }
     case 'object': {
       if (node.additional instanceof SchemaNode) {
         const item = measureOf(node.additional);
         return {
-          max: Math.max(0, props.maxProperties ?? Math.floor((requestBytes - 2) / (item.leastBytes + 6))),
-          leastBytes: 2,
+          max: Math.max(0, props.maxProperties ?? Math.floor((requestBytes - 2) / (item.minBytes + 6))),
+          minBytes: 2,
           key: stringKey,
           item,
         };
@@ -55,21 +55,21 @@ function measureByType(node: SchemaNode, isRoot: boolean): Measure {
     case 'string':
       return stringMeasure(node);
     default:
-      return { max: 0, leastBytes: node.type === 'boolean' ? 4 : 1 };
+      return { max: 0, minBytes: node.type === 'boolean' ? 4 : 1 };
   }
 }
 
 function objectMeasure(node: SchemaNode, isRoot: boolean): Measure {
-  let leastBytes = 2;
+  let minBytes = 2;
   for (const name of node.props.required ?? []) {
     const property = node.properties.get(name);
     if (property !== undefined && property.props.default === undefined && celTypeOf(property) !== undefined)
-      leastBytes += name.length + 4 + measureOf(property).leastBytes;
+      minBytes += name.length + 4 + measureOf(property).minBytes;
   }
   const fields = celFieldsOf(node, isRoot || node.embedded);
   return {
     max: 0,
-    leastBytes,
+    minBytes,
     field: (name) => {
       const field = fields.get(name);
       return field === undefined ? undefined : measureOf(field.node);
@@ -81,13 +81,13 @@ function stringMeasure(node: SchemaNode): Measure {
   const { format, enum: values, maxLength } = node.props;
   switch (format) {
     case 'byte':
-      return { max: Math.max(0, maxLength ?? requestBytes - 2), leastBytes: 2 };
+      return { max: Math.max(0, maxLength ?? requestBytes - 2), minBytes: 2 };
     case 'duration':
-      return { max: 32, leastBytes: 3 };
+      return { max: 32, minBytes: 3 };
     case 'date':
-      return { max: 12, leastBytes: 12 };
+      return { max: 12, minBytes: 12 };
     case 'date-time':
-      return { max: 32, leastBytes: 21 };
+      return { max: 32, minBytes: 21 };
     default:
       return {
         max: textMax(
@@ -96,7 +96,7 @@ function stringMeasure(node: SchemaNode): Measure {
             ? Math.max(...(values ?? []).map((each) => (typeof each === 'string' ? each.length : 0)))
             : requestBytes - 2,
         ),
-        leastBytes: 2,
+        minBytes: 2,
       };
   }
 }
@@ -107,19 +107,19 @@ export const ruleCost = (node: SchemaNode, rule: ValidationRule, isRoot = false)
 
 // ---------------------------------------------------------------- validation
 
-interface Costly {
+interface RuleCost {
   readonly at: string;
   readonly cost: number;
 }
 
 export function checkRuleCosts(root: SchemaNode, path: string, errors: FieldErrors): void {
-  const costs: Costly[] = [];
+  const costs: RuleCost[] = [];
   collect(root, path, 1, true, costs, errors);
   const total = costs.reduce((sum, each) => sum + each.cost, 0);
   if (total <= schemaLimit) return;
   // The few that cost most, if they matter at all.
-  const dear = costs.filter(({ cost }) => cost >= schemaLimit / 100).sort((a, b) => b.cost - a.cost);
-  for (const { at } of dear.slice(0, 4))
+  const expensive = costs.filter(({ cost }) => cost >= schemaLimit / 100).sort((a, b) => b.cost - a.cost);
+  for (const { at } of expensive.slice(0, 4))
     errors.push(forbidden(at, 'contributed to estimated rule cost total exceeding cost limit for entire OpenAPIv3 schema'));
   errors.push(
     forbidden(path, exceeds('x-kubernetes-validations estimated rule cost total for entire OpenAPIv3 schema', total, schemaLimit)),
@@ -132,7 +132,7 @@ function exceeds(what: string, cost: number, limit: number): string {
 }
 
 /** `times`: how often the place may occur in one object; undefined when its lists have no end. */
-function collect(node: SchemaNode, path: string, times: number | undefined, isRoot: boolean, costs: Costly[], errors: FieldErrors): void {
+function collect(node: SchemaNode, path: string, times: number | undefined, isRoot: boolean, costs: RuleCost[], errors: FieldErrors): void {
   if (!node.hasRules) return;
   const within = (limit: number | undefined): number | undefined =>
     times === undefined || limit === undefined ? undefined : times * Math.max(0, limit);
@@ -143,7 +143,7 @@ function collect(node: SchemaNode, path: string, times: number | undefined, isRo
   const rules = node.props['x-kubernetes-validations'] ?? [];
   if (rules.length === 0) return;
   const measure = measureOf(node, isRoot);
-  const occurs = times ?? Math.floor(requestBytes / (measure.leastBytes + 1));
+  const occurs = times ?? Math.floor(requestBytes / (measure.minBytes + 1));
   rules.forEach((rule, index) => {
     const note = (part: string, cost: number): void => {
       const at = `${path}.x-kubernetes-validations[${index}].${part}`;

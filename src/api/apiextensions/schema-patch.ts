@@ -26,7 +26,7 @@ export function customPatchSchema(root: SchemaNode): PatchSchema {
   };
 }
 
-const takes: Readonly<Record<string, PatchSchema['takes']>> = {
+const valueTypes: Readonly<Record<string, PatchSchema['takes']>> = {
   string: 'string',
   integer: 'numeric',
   number: 'numeric',
@@ -52,7 +52,7 @@ function makeSchema(node: SchemaNode): PatchSchema {
     }
   return {
     patchStrategy: [],
-    takes: node.intOrString ? 'scalar' : takes[node.type ?? ''],
+    takes: node.intOrString ? 'scalar' : valueTypes[node.type ?? ''],
     isClosed: node.type === 'object' && !node.preserve && node.additional === undefined,
     field: (name) => {
       if (node.embedded && name === 'metadata') return patchSchemaOf('meta.v1.ObjectMeta');

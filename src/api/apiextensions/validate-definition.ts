@@ -136,7 +136,7 @@ function validateVersions(
   });
 }
 
-const rootWords = new Set([
+const rootKeywords = new Set([
   'description',
   'type',
   'format',
@@ -161,7 +161,7 @@ const rootWords = new Set([
   'x-kubernetes-validations',
   'enum',
 ]);
-const rootWordTexts =
+const rootKeywordNames =
   'Description Type Format Title Maximum ExclusiveMaximum Minimum ExclusiveMinimum MaxLength MinLength Pattern MaxItems MinItems UniqueItems MultipleOf Required Items Properties ExternalDocs Example XPreserveUnknownFields XValidations';
 
 function validateVersionSchema(schema: JSONSchemaProps, version: CustomResourceDefinitionVersion, path: string, errors: FieldErrors): void {
@@ -174,9 +174,13 @@ function validateVersionSchema(schema: JSONSchemaProps, version: CustomResourceD
           'only "object" is allowed as the type at the root of the schema if the status subresource is enabled',
         ),
       );
-    else if (Object.keys(schema).some((each) => !rootWords.has(each)))
+    else if (Object.keys(schema).some((each) => !rootKeywords.has(each)))
       errors.push(
-        invalid(path, schema, `only [${rootWordTexts}] fields are allowed at the root of the schema if the status subresource is enabled`),
+        invalid(
+          path,
+          schema,
+          `only [${rootKeywordNames}] fields are allowed at the root of the schema if the status subresource is enabled`,
+        ),
       );
   }
   validateSchema(schema, path, errors);

@@ -16,7 +16,7 @@ type Level = 'root' | 'field' | 'item';
 
 const types = ['array', 'boolean', 'integer', 'number', 'object', 'string'];
 /** Keywords that are forbidden inside allOf, anyOf, oneOf and not, which may only validate. */
-const shaping = {
+const structuralKeywords = {
   description: 'empty',
   type: 'empty',
   title: 'empty',
@@ -44,7 +44,7 @@ export function validateSchema(schema: JSONSchemaProps, path: string, errors: Fi
 }
 
 function checkStructure(schema: JSONSchemaProps, path: string, level: Level, errors: FieldErrors): void {
-  checkWords(schema, path, errors);
+  checkKeywords(schema, path, errors);
   const intOrString = schema['x-kubernetes-int-or-string'] === true;
   const preserve = schema['x-kubernetes-preserve-unknown-fields'] === true;
   const embedded = schema['x-kubernetes-embedded-resource'] === true;
@@ -93,16 +93,21 @@ function checkCombinations(schema: JSONSchemaProps, path: string, errors: FieldE
   for (const name of ['allOf', 'anyOf', 'oneOf'] as const) {
     if (name === 'anyOf' && of !== 'other' && isIntOrString(schema.anyOf)) continue;
     schema[name]?.forEach((each, index) =>
-      checkJudging(each, `${path}.${name}[${index}]`, errors, of === 'schema' && name === 'allOf' && index === 0 ? 'first' : 'other'),
+      checkValidationOnly(
+        each,
+        `${path}.${name}[${index}]`,
+        errors,
+        of === 'schema' && name === 'allOf' && index === 0 ? 'first' : 'other',
+      ),
     );
   }
-  if (schema.not !== undefined) checkJudging(schema.not, `${path}.not`, errors);
+  if (schema.not !== undefined) checkValidationOnly(schema.not, `${path}.not`, errors);
 }
 
 const sorted = <T>(record: Readonly<Record<string, T>> | undefined): readonly (readonly [string, T])[] =>
   Object.entries(record ?? {}).sort(([a], [b]) => (a < b ? -1 : 1));
 
-function checkWords(schema: JSONSchemaProps, path: string, errors: FieldErrors): void {
+function checkKeywords(schema: JSONSchemaProps, path: string, errors: FieldErrors): void {
   const given = schema as Readonly<Record<string, unknown>>;
   for (const name of unsupported)
     if (given[name] !== undefined && name !== '$schema') errors.push(forbidden(`${path}.${name}`, `${name} is not supported`));
@@ -208,16 +213,16 @@ function checkLists(schema: JSONSchemaProps, path: string, errors: FieldErrors):
   }
 }
 
-function checkJudging(schema: JSONSchemaProps, path: string, errors: FieldErrors, of: 'first' | 'other' = 'other'): void {
-  for (const [name, word] of Object.entries(shaping)) {
+function checkValidationOnly(schema: JSONSchemaProps, path: string, errors: FieldErrors, of: 'first' | 'other' = 'other'): void {
+  for (const [name, word] of Object.entries(structuralKeywords)) {
     const given = schema[name as keyof JSONSchemaProps];
     if (given !== undefined && given !== false) errors.push(forbidden(`${path}.${name}`, `must be ${word} to be structural`));
   }
-  checkWords(schema, path, errors);
+  checkKeywords(schema, path, errors);
   if (schema['x-kubernetes-validations'] !== undefined && schema['x-kubernetes-validations'].length > 0)
     errors.push(forbidden(`${path}.x-kubernetes-validations`, 'must be empty to be structural'));
-  for (const [name, each] of sorted(schema.properties)) checkJudging(each, `${path}.properties[${name}]`, errors);
-  if (isObject(schema.items as Json)) checkJudging(schema.items as JSONSchemaProps, `${path}.items`, errors);
+  for (const [name, each] of sorted(schema.properties)) checkValidationOnly(each, `${path}.properties[${name}]`, errors);
+  if (isObject(schema.items as Json)) checkValidationOnly(schema.items as JSONSchemaProps, `${path}.items`, errors);
   checkCombinations(schema, path, errors, of);
 }
 
@@ -269,7 +274,7 @@ function checkRules(node: SchemaNode, path: string, errors: FieldErrors, isRoot:
     const { fieldPath = '' } = rule.rule;
     if (fieldPath.trim().includes('\n') || fieldPath.endsWith('\n'))
       errors.push(invalid(`${at}.fieldPath`, fieldPath, 'must not contain line breaks'));
-    if (fieldPath !== '' && !leadsSomewhere(node, fieldPath)) errors.push(invalid(`${at}.fieldPath`, fieldPath, 'must be a valid path'));
+    if (fieldPath !== '' && !pathExists(node, fieldPath)) errors.push(invalid(`${at}.fieldPath`, fieldPath, 'must be a valid path'));
     if (rule.rule.reason !== undefined && rule.rule.reason !== '' && !reasons.includes(rule.rule.reason))
       errors.push(notSupported(`${at}.reason`, rule.rule.reason, reasons));
     if (rule.rule.message !== undefined && rule.rule.message !== '' && rule.rule.message.trim() === '')
@@ -286,7 +291,7 @@ function checkRules(node: SchemaNode, path: string, errors: FieldErrors, isRoot:
   if (node.additional instanceof SchemaNode) checkRules(node.additional, `${path}.additionalProperties`, errors, false, uncorrelatable);
 }
 
-const leadsSomewhere = (node: SchemaNode, path: string): boolean => {
+const pathExists = (node: SchemaNode, path: string): boolean => {
   let at: SchemaNode | undefined = node;
   for (const name of parseFieldPath(path) ?? ['']) at = at?.field(name);
   return at !== undefined;

@@ -24,7 +24,7 @@ const fitsType = (value: Json, type: string): boolean => {
 };
 
 /** Go's text for a nil path. */
-const nowhere = '<nil>';
+const nilPath = '<nil>';
 const inBody = (path: string): string => (path === '' ? ' in body' : `${path} in body`);
 const child = (path: string, name: string): string => (path === '' ? name : `${path}.${name}`);
 const index = (path: string, at: number): string => `${path}[${at}]`;
@@ -40,7 +40,7 @@ export function validateValue(value: Json, schema: SchemaNode, path: string, old
 export function validatePart(value: Json, schema: SchemaNode, part: string, old?: Old): FieldErrors {
   return validateValue(value, schema, '', old).map((each) => ({
     ...each,
-    field: each.field === '' || each.field === nowhere ? part : `${part}.${each.field}`,
+    field: each.field === '' || each.field === nilPath ? part : `${part}.${each.field}`,
   }));
 }
 
@@ -81,7 +81,7 @@ function typeError(path: string, value: Json, type: string): FieldError {
   const actual = typeOfJson(value);
   return {
     type: 'TypeInvalid',
-    field: path === '' ? nowhere : path,
+    field: path === '' ? nilPath : path,
     value: actual,
     detail: `${inBody(path)} must be of type ${type}: ${JSON.stringify(actual)}`,
   };
@@ -113,7 +113,7 @@ function checkNumber(value: number, { props, type }: SchemaNode, path: string, e
     if (type !== 'integer' || (Number.isInteger(number) && (format !== 'int32' || Math.abs(number + 0.5) < 2 ** 31))) return;
     errors.push(
       invalid(
-        nowhere,
+        nilPath,
         '',
         `${what} value must be of type integer ${format === undefined ? '(default format)' : `with format ${format}`} in ${path}`,
       ),
@@ -216,7 +216,7 @@ function checkCombinations(value: Json, schema: SchemaNode, path: string, errors
   const { allOf, anyOf, oneOf, not } = schema;
   if (allOf.length + anyOf.length + oneOf.length === 0 && not === undefined) return 0;
   const quoted = JSON.stringify(path);
-  const tell = (problem: string): void => void errors.push(invalid(nowhere, '', `${quoted} must ${problem}`));
+  const tell = (problem: string): void => void errors.push(invalid(nilPath, '', `${quoted} must ${problem}`));
   const attempt = (each: SchemaNode): Attempt => {
     const found: FieldErrors = [];
     const { value: before } = old ?? {};
@@ -232,7 +232,7 @@ function checkCombinations(value: Json, schema: SchemaNode, path: string, errors
     const attempts = anyOf.map(attempt);
     const fit = attempts.find(isFit);
     if (fit === undefined) tell('validate at least one schema (anyOf)');
-    take(fit ?? nearest(attempts));
+    take(fit ?? bestAttempt(attempts));
   }
   if (oneOf.length > 0) {
     const attempts = oneOf.map(attempt);
@@ -241,7 +241,7 @@ function checkCombinations(value: Json, schema: SchemaNode, path: string, errors
       tell(
         `validate one and only one schema (oneOf). ${fits.length === 0 ? 'Found none valid' : `Found ${fits.length} valid alternatives`}`,
       );
-    if (fits.length < 2) take(fits[0] ?? nearest(attempts));
+    if (fits.length < 2) take(fits[0] ?? bestAttempt(attempts));
   }
   const attempts = allOf.map(attempt);
   attempts.forEach(take);
@@ -250,4 +250,4 @@ function checkCombinations(value: Json, schema: SchemaNode, path: string, errors
   return count;
 }
 
-const nearest = (attempts: readonly Attempt[]): Attempt => attempts.reduce((best, each) => (each.count > best.count ? each : best));
+const bestAttempt = (attempts: readonly Attempt[]): Attempt => attempts.reduce((best, each) => (each.count > best.count ? each : best));

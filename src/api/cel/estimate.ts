@@ -125,8 +125,8 @@ class Estimator {
     if (expression.test) return this.finish(expression, of.cost, []);
     if (expression.optional) return this.finish(expression, add(of.cost, one), []);
     const { kind } = this.typeOf(expression.of);
-    const looks = kind === 'map' || kind === 'object' || kind === 'param';
-    return this.finish(expression, looks ? add(of.cost, one) : of.cost, [...of.path, expression.field]);
+    const needsLookup = kind === 'map' || kind === 'object' || kind === 'param';
+    return this.finish(expression, needsLookup ? add(of.cost, one) : of.cost, [...of.path, expression.field]);
   }
 
   // ---------------------------------------------------------------- calls

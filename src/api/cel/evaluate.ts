@@ -10,11 +10,11 @@ import { BuiltMap, CelError, CelList, isMap, noSuchOverload, none, Optional, Typ
 
 /** `names` are the variables that it reads. */
 export function makeStep(expression: Expression, scope: Scope): { readonly step: Step; readonly names: ReadonlySet<string> } {
-  const maker = new Maker(scope);
+  const maker = new StepCompiler(scope);
   return { step: maker.make(expression), names: maker.names };
 }
 
-class Maker {
+class StepCompiler {
   readonly names = new Set<string>();
   private readonly scope: Scope;
   private readonly functions: FunctionTable;

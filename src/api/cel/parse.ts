@@ -142,8 +142,8 @@ class Parser {
     if (mark !== undefined) {
       const yes = this.binary(0);
       this.expect(':', "':'");
-      const no = this.ternary();
-      result = { kind: 'call', at: mark.at, name: '_?_:_', target: undefined, args: [condition, yes, no] };
+      const whenFalse = this.ternary();
+      result = { kind: 'call', at: mark.at, name: '_?_:_', target: undefined, args: [condition, yes, whenFalse] };
     }
     this.depth--;
     return result;

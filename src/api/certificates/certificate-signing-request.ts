@@ -79,14 +79,14 @@ function validateSignerName(errors: FieldErrors, signerName: string): void {
 }
 
 type Conditions = NonNullable<CertificateSigningRequestStatus['conditions']>;
-const lasting = ['Approved', 'Denied', 'Failed'] as const;
+const permanentConditions = ['Approved', 'Denied', 'Failed'] as const;
 
 function validateConditions(errors: FieldErrors, conditions: Conditions): void {
   const field = 'status.conditions';
   const seen = new Set<string>();
   conditions.forEach(({ type, status }, index) => {
     if (!type) errors.push(required(`${field}[${index}].type`));
-    const allowed = (lasting as readonly string[]).includes(type) ? ['True'] : ['False', 'True', 'Unknown'];
+    const allowed = (permanentConditions as readonly string[]).includes(type) ? ['True'] : ['False', 'True', 'Unknown'];
     if (!status) errors.push(required(`${field}[${index}].status`));
     else if (!allowed.includes(status)) errors.push(notSupported(`${field}[${index}].status`, status, allowed));
     let other = '';
@@ -105,7 +105,7 @@ function validatePart(part: string, next: CertificateSigningRequest, old: Certif
     (request.status?.conditions ?? []).filter((condition) => condition.type === type);
   const refuse = (verb: string, type: string): void =>
     void errors.push(forbidden('status.conditions', `updates may not ${verb} a condition of type ${JSON.stringify(type)}`));
-  for (const type of lasting) if (of(next, type).length < of(old, type).length) refuse('remove', type);
+  for (const type of permanentConditions) if (of(next, type).length < of(old, type).length) refuse('remove', type);
   if (part !== 'approval') {
     for (const type of ['Approved', 'Denied'] as const) {
       if (of(next, type).length > of(old, type).length) refuse('add', type);

@@ -61,7 +61,7 @@ export function validateResources(
     checkName(errors, name, at);
     checkAmount(errors, name, amount, at);
     const order = limit === undefined ? -1 : compareQuantity(quantityOf(amount), quantityOf(limit));
-    if (order > 0 || (order < 0 && !mayOvercommit(name))) refuseRequest(errors, name, amount, limit, field);
+    if (order > 0 || (order < 0 && !mayOvercommit(name))) reportInvalidRequest(errors, name, amount, limit, field);
     if (isHugePages(name)) checkHugePages(name, amount, at);
   }
   const names = Object.keys({ ...limits, ...requests });
@@ -70,7 +70,13 @@ export function validateResources(
   if (claims !== undefined) checkClaims(errors, claims, `${field}.claims`, spec);
 }
 
-function refuseRequest(errors: FieldErrors, name: string, amount: string | undefined, limit: string | undefined, field: string): void {
+function reportInvalidRequest(
+  errors: FieldErrors,
+  name: string,
+  amount: string | undefined,
+  limit: string | undefined,
+  field: string,
+): void {
   if (limit === undefined) errors.push(required(`${field}.limits`, 'Limit must be set for non overcommitable resources'));
   else
     errors.push(
@@ -148,7 +154,7 @@ function validateOtherHandler(
 }
 
 /** Validates the probes and lifecycle hooks of a long-running container. */
-export function validateCare(
+export function validateProbesAndHooks(
   errors: FieldErrors,
   container: Container,
   field: string,

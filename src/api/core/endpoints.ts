@@ -1,7 +1,7 @@
 // Endpoints: the old list of addresses behind a Service (EndpointSlice took its place).
 import type { EndpointAddress, Endpoints } from '../generated/core-v1.ts';
 import { columns, declareKind, mapField, mapSame, fill } from '../kind.ts';
-import { age, none, someOf } from '../printing/cells.ts';
+import { age, none, truncatedList } from '../printing/cells.ts';
 import { isDns1123Label, isDns1123Subdomain, isQualifiedName } from '../meta/names.ts';
 import { checkIp, checkReachableIp } from '../networking/address-validation.ts';
 import { checkOneOf, checkText, required, type FieldErrors } from '../validation/field-error.ts';
@@ -17,7 +17,7 @@ export function endpointsText({ subsets }: Endpoints): string {
     for (const port of ports)
       for (const address of subset.addresses ?? []) all.push(`${address.ip.includes(':') ? `[${address.ip}]` : address.ip}:${port.port}`);
   }
-  return someOf(all, 3);
+  return truncatedList(all, 3);
 }
 
 function checkAddresses(errors: FieldErrors, addresses: readonly EndpointAddress[], field: string): void {

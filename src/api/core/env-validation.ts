@@ -4,7 +4,7 @@ import { isConfigMapKey, isDns1123Subdomain, isQualifiedName, isRelaxedEnvVarNam
 import { checkText, invalid, notSupported, required, type FieldErrors } from '../validation/field-error.ts';
 import { isHugePages } from './resource-validation.ts';
 
-const ofEnv = [
+const envFieldPaths = [
   'metadata.name',
   'metadata.namespace',
   'metadata.uid',
@@ -15,14 +15,14 @@ const ofEnv = [
   'status.podIP',
   'status.podIPs',
 ];
-const elsewhere = ['metadata.annotations', 'metadata.labels', 'spec.restartPolicy', 'spec.schedulerName', 'status.phase'];
+const otherFieldPaths = ['metadata.annotations', 'metadata.labels', 'spec.restartPolicy', 'spec.schedulerName', 'status.phase'];
 
 /** Validates a downward API field reference against the `supported` paths. */
 export function checkFieldRef(errors: FieldErrors, { fieldPath }: ObjectFieldSelector, field: string, supported: readonly string[]): void {
-  if (!supported.includes(fieldPath)) refuseFieldRef(errors, fieldPath, field, supported);
+  if (!supported.includes(fieldPath)) reportInvalidFieldRef(errors, fieldPath, field, supported);
 }
 
-function refuseFieldRef(errors: FieldErrors, fieldPath: string, field: string, supported: readonly string[]): void {
+function reportInvalidFieldRef(errors: FieldErrors, fieldPath: string, field: string, supported: readonly string[]): void {
   const at = `${field}.fieldPath`;
   const [, path = fieldPath, key] = /^(.+?)\['(.*)'\]$/.exec(fieldPath) ?? [];
   if (fieldPath === '') errors.push(required(at));
@@ -30,11 +30,11 @@ function refuseFieldRef(errors: FieldErrors, fieldPath: string, field: string, s
     if (path !== 'metadata.annotations' && path !== 'metadata.labels')
       errors.push(invalid(at, fieldPath, `error converting fieldPath: field label does not support subscript: ${fieldPath}`));
     else checkText(errors, path === 'metadata.labels' ? key : key.toLowerCase(), field, isQualifiedName);
-  } else if (elsewhere.includes(path) || ofEnv.includes(path)) errors.push(notSupported(at, path, supported));
+  } else if (otherFieldPaths.includes(path) || envFieldPaths.includes(path)) errors.push(notSupported(at, path, supported));
   else errors.push(invalid(at, fieldPath, `error converting fieldPath: field label not supported: ${fieldPath}`));
 }
 
-const ofResources = [
+const resourceFieldPaths = [
   'limits.cpu',
   'limits.ephemeral-storage',
   'limits.memory',
@@ -51,8 +51,8 @@ export function checkResourceRef(
 ): void {
   if (ofVolume && !containerName) errors.push(required(`${field}.containerName`));
   else if (!resource) errors.push(required(`${field}.resource`));
-  else if (!ofResources.includes(resource) && !/^(limits|requests)\.hugepages-/.test(resource))
-    errors.push(notSupported(`${field}.resource`, resource, ofResources));
+  else if (!resourceFieldPaths.includes(resource) && !/^(limits|requests)\.hugepages-/.test(resource))
+    errors.push(notSupported(`${field}.resource`, resource, resourceFieldPaths));
   if (divisor === undefined || divisor === '0') return;
   const name = (resource ?? '').slice((resource ?? '').indexOf('.') + 1);
   const sorts: Readonly<Record<string, string>> = { cpu: 'cpu', memory: 'memory', 'ephemeral-storage': 'local ephemeral storage' };
@@ -67,13 +67,14 @@ export function validateEnv(errors: FieldErrors, { name, value, valueFrom }: Env
   else checkText(errors, name, `${field}.name`, isRelaxedEnvVarName);
   // Fast path for the common cases: a plain value or a single fieldRef.
   const isPlain =
-    valueFrom === undefined || (!value && Object.keys(valueFrom).length === 1 && ofEnv.includes(valueFrom.fieldRef?.fieldPath ?? ''));
+    valueFrom === undefined ||
+    (!value && Object.keys(valueFrom).length === 1 && envFieldPaths.includes(valueFrom.fieldRef?.fieldPath ?? ''));
   if (!isPlain) validateValueFrom(errors, valueFrom, value, `${field}.valueFrom`);
 }
 
 function validateValueFrom(errors: FieldErrors, valueFrom: NonNullable<EnvVar['valueFrom']>, value: string | undefined, at: string): void {
   const { fieldRef, resourceFieldRef, configMapKeyRef, secretKeyRef, fileKeyRef } = valueFrom;
-  if (fieldRef !== undefined) checkFieldRef(errors, fieldRef, `${at}.fieldRef`, ofEnv);
+  if (fieldRef !== undefined) checkFieldRef(errors, fieldRef, `${at}.fieldRef`, envFieldPaths);
   if (resourceFieldRef !== undefined) checkResourceRef(errors, resourceFieldRef, `${at}.resourceFieldRef`, false);
   for (const [part, ref] of Object.entries({ configMapKeyRef, secretKeyRef })) {
     if (ref === undefined) continue;

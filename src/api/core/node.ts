@@ -41,7 +41,7 @@ function validateTaints(errors: FieldErrors, taints: NonNullable<Node['spec']>['
 function validateNode({ spec, status }: Node): FieldErrors {
   const errors: FieldErrors = [];
   validateTaints(errors, spec?.taints);
-  if (!isSoundStatus(status)) errors.push(...validateNodeStatus({ ...status, addresses: [] }));
+  if (!isObviouslyValid(status)) errors.push(...validateNodeStatus({ ...status, addresses: [] }));
   spec?.podCIDRs?.forEach((cidr, index) => checkCidr(errors, cidr, `spec.podCIDRs[${index}]`));
   return errors;
 }
@@ -49,7 +49,7 @@ function validateNode({ spec, status }: Node): FieldErrors {
 type NodeStatus = NonNullable<Node['status']>;
 
 /** Fast path for the frequent status updates: simple quantities and no duplicate addresses. */
-function isSoundStatus({ capacity, allocatable, addresses = [] }: NodeStatus = {}): boolean {
+function isObviouslyValid({ capacity, allocatable, addresses = [] }: NodeStatus = {}): boolean {
   for (const amounts of [capacity, allocatable])
     for (const name in amounts)
       if (!/^\d+([kMGTPE]|[KMGTPE]i)?$/.test(amounts[name] ?? '') && !(name === 'cpu' && /^\d+m$/.test(amounts[name] ?? ''))) return false;
@@ -91,7 +91,7 @@ export const nodeKind = declareKind<Node>({
     return node.spec === undefined ? { ...node, spec: {} } : node;
   },
   validate: validateNode,
-  validateStatus: ({ status }) => (isSoundStatus(status) ? [] : validateNodeStatus(status)),
+  validateStatus: ({ status }) => (isObviouslyValid(status) ? [] : validateNodeStatus(status)),
   validateUpdate: (next, old) => {
     const errors: FieldErrors = [];
     validateTaints(errors, next.spec?.taints);

@@ -65,15 +65,15 @@ function validateNodeField(errors: FieldErrors, { key, operator, values = [] }: 
   else values.forEach((value, index) => checkText(errors, value, `${at}.values[${index}]`, isDns1123Subdomain));
 }
 
-/** With `isWish` (a preferred term), the values need not be valid label values. */
-function validateNodeTerm(errors: FieldErrors, term: NodeSelectorTerm, field: string, isWish = false): void {
+/** With `isPreferred` (a preferred term), the values need not be valid label values. */
+function validateNodeTerm(errors: FieldErrors, term: NodeSelectorTerm, field: string, isPreferred = false): void {
   term.matchExpressions?.forEach(({ key, operator, values = [] }, index) => {
     const at = `${field}.matchExpressions[${index}]`;
     if (operator === 'Gt' || operator === 'Lt') {
       if (values.length !== 1) errors.push(required(`${at}.values`, "must be specified single value when `operator` is 'Lt' or 'Gt'"));
     } else checkOperator(errors, operator, values, at);
     checkText(errors, key, `${at}.key`, isQualifiedName);
-    if (!isWish) values.forEach((value, at2) => checkText(errors, value, `${at}.values[${at2}]`, isValidLabelValue));
+    if (!isPreferred) values.forEach((value, valueIndex) => checkText(errors, value, `${at}.values[${valueIndex}]`, isValidLabelValue));
   });
   term.matchFields?.forEach((requirement, index) => {
     const { key, operator, values = [] } = requirement;
@@ -165,9 +165,9 @@ export function validateSpread(errors: FieldErrors, { topologySpreadConstraints:
     checkLabelKeys(errors, matchLabelKeys, labelSelector, `${at}.matchLabelKeys`);
     // The pod's own value is a condition already; a second one comes from the user.
     const selected = [...Object.keys(labelSelector?.matchLabels ?? {}), ...(labelSelector?.matchExpressions ?? []).map((each) => each.key)];
-    matchLabelKeys?.forEach((key, at2) => {
+    matchLabelKeys?.forEach((key, valueIndex) => {
       if (selected.indexOf(key) !== selected.lastIndexOf(key))
-        errors.push(invalid(`${at}.matchLabelKeys[${at2}]`, key, 'exists in both matchLabelKeys and labelSelector'));
+        errors.push(invalid(`${at}.matchLabelKeys[${valueIndex}]`, key, 'exists in both matchLabelKeys and labelSelector'));
     });
     validateLabelSelector(errors, labelSelector, `${at}.labelSelector`);
   });

@@ -49,13 +49,13 @@ function requestsFromLimits(resources: ResourceRequirements): ResourceRequiremen
   return filled === undefined ? resources : { ...resources, requests: filled };
 }
 
-export interface DefaultingOf {
+export interface DefaultingOptions {
   /** A pod, not a template. */
   readonly pod: boolean;
   readonly hostNetwork: boolean;
 }
 
-function defaultContainer<C extends Container | EphemeralContainer>(container: C, of: DefaultingOf): C {
+function defaultContainer<C extends Container | EphemeralContainer>(container: C, of: DefaultingOptions): C {
   let next: Container = fill<Container>(container as Container, {
     imagePullPolicy: defaultPullPolicy(container.image),
     terminationMessagePath: '/dev/termination-log',
@@ -102,10 +102,10 @@ function defaultVolume(volume: Volume): Volume {
       }),
     ),
   );
-  return (next.emptyDir ?? next.hostPath ?? next.configMap ?? next.secret ?? next.projected) ? next : defaultRareVolume(next);
+  return (next.emptyDir ?? next.hostPath ?? next.configMap ?? next.secret ?? next.projected) ? next : defaultOtherVolumeSources(next);
 }
 
-function defaultRareVolume(volume: Volume): Volume {
+function defaultOtherVolumeSources(volume: Volume): Volume {
   let next = mapField(volume, 'downwardAPI', (source) => mapField(fill(source, { defaultMode: 420 }), 'items', defaultDownwardItems));
   next = mapField(next, 'ephemeral', (source) =>
     mapField(source, 'volumeClaimTemplate', (template) => mapField(template, 'spec', (spec) => fill(spec, { volumeMode: 'Filesystem' }))),
@@ -126,7 +126,7 @@ function defaultDownwardItems(items: readonly DownwardAPIVolumeFile[]): readonly
 const noSecurityContext = {};
 
 function defaultPodSpec(spec: PodSpec, pod: boolean): PodSpec {
-  const of: DefaultingOf = { pod, hostNetwork: spec.hostNetwork === true };
+  const of: DefaultingOptions = { pod, hostNetwork: spec.hostNetwork === true };
   let next = fill<PodSpec>(spec, {
     restartPolicy: 'Always',
     dnsPolicy: 'ClusterFirst',

@@ -8,7 +8,7 @@ const ownConditions = new Set(['PodScheduled', 'Initialized', 'ContainersReady',
 const plainIp = /^\d+\.\d+\.\d+\.\d+$/;
 
 /** Fast path for the frequent status updates: whether the status is obviously valid. */
-function isSound({ spec, status = {} }: Pod, { status: old = {} }: Pod): boolean {
+function isObviouslyValid({ spec, status = {} }: Pod, { status: old = {} }: Pod): boolean {
   const { conditions = [], podIPs = [], hostIPs = [] } = status;
   return (
     spec.restartPolicy === 'Always' &&
@@ -24,7 +24,7 @@ function isSound({ spec, status = {} }: Pod, { status: old = {} }: Pod): boolean
   );
 }
 
-export const podStatusProblems = (pod: Pod, old: Pod): FieldErrors => (isSound(pod, old) ? [] : validateStatus(pod, old));
+export const podStatusProblems = (pod: Pod, old: Pod): FieldErrors => (isObviouslyValid(pod, old) ? [] : validateStatus(pod, old));
 
 function validateStatus({ spec, status = {} }: Pod, { status: old = {} }: Pod): FieldErrors {
   const errors: FieldErrors = [];

@@ -15,7 +15,13 @@ import {
   type FieldErrors,
 } from '../validation/field-error.ts';
 import { validateAnnotations, validateLabels } from '../validation/metadata.ts';
-import { validateCare, validateContainer, validateResources, validateRestartRules, type PodFacts } from './container-validation.ts';
+import {
+  validateProbesAndHooks,
+  validateContainer,
+  validateResources,
+  validateRestartRules,
+  type PodFacts,
+} from './container-validation.ts';
 import { validateAffinity, validateSpread, validateTolerations } from './placement-validation.ts';
 import { checkHostPorts } from './port-validation.ts';
 import { checkResourceName } from './resource-validation.ts';
@@ -32,7 +38,7 @@ function validateContainers(errors: FieldErrors, containers: readonly Container[
     validateContainer(errors, container, at, pod);
     if (names.has(container.name)) errors.push(duplicate(`${at}.name`, container.name));
     names.add(container.name);
-    validateCare(errors, container, at, pod.spec);
+    validateProbesAndHooks(errors, container, at, pod.spec);
     if (hasOwnPolicy(container)) validateRestartRules(errors, container, at);
   });
   checkHostPorts(errors, containers, field);
@@ -48,7 +54,7 @@ function validateInitContainers(errors: FieldErrors, containers: readonly Contai
     if (container.name) names.add(container.name);
     // Init containers run one at a time, so their host ports cannot conflict with each other.
     checkHostPorts(errors, [container], field);
-    if (container.restartPolicy === 'Always') validateCare(errors, container, at, pod.spec);
+    if (container.restartPolicy === 'Always') validateProbesAndHooks(errors, container, at, pod.spec);
     else
       for (const name of ['lifecycle', 'livenessProbe', 'readinessProbe', 'startupProbe'] as const)
         if (container[name] !== undefined)
@@ -155,7 +161,7 @@ function validateDns(errors: FieldErrors, config: PodDNSConfig | undefined, fiel
 }
 
 /** Validates the less common fields. */
-function validateRareParts(errors: FieldErrors, spec: PodSpec, field: string): void {
+function validateOtherFields(errors: FieldErrors, spec: PodSpec, field: string): void {
   validateDns(errors, spec.dnsConfig, `${field}.dnsConfig`, spec.dnsPolicy);
   spec.readinessGates?.forEach(({ conditionType }, index) =>
     checkText(errors, conditionType, `${field}.readinessGates[${index}].conditionType`, isQualifiedName),
@@ -190,7 +196,7 @@ export function validatePodSpec(errors: FieldErrors, spec: PodSpec, field: strin
   validateSecurity(errors, spec.securityContext ?? {}, spec, `${field}.securityContext`);
   validateAffinity(errors, spec.affinity, `${field}.affinity`);
   if (spec.dnsConfig !== undefined || spec.dnsPolicy === 'None' || spec.readinessGates !== undefined || spec.schedulingGates !== undefined)
-    validateRareParts(errors, spec, field);
+    validateOtherFields(errors, spec, field);
   validateSpread(errors, spec, `${field}.topologySpreadConstraints`);
   if (spec.hostUsers === false) checkOwnUsers(errors, spec, field);
   if (spec.serviceAccountName) checkText(errors, spec.serviceAccountName, `${field}.serviceAccountName`, isDns1123Subdomain);
@@ -212,7 +218,7 @@ export function validatePodSpec(errors: FieldErrors, spec: PodSpec, field: strin
   if (spec.os !== undefined) validateOs(errors, spec, field);
 }
 
-const windowsLacks =
+const unsupportedOnWindows =
   'appArmorProfile seLinuxOptions seccompProfile fsGroup fsGroupChangePolicy sysctls runAsUser runAsGroup supplementalGroups supplementalGroupsPolicy seLinuxChangePolicy capabilities readOnlyRootFilesystem privileged allowPrivilegeEscalation procMount';
 
 /** Rejects settings for another operating system, on the pod and its containers. */
@@ -222,7 +228,7 @@ function validateOs(errors: FieldErrors, spec: PodSpec, field: string): void {
     const [lacks, detail] =
       name === 'linux'
         ? [['windowsOptions'], 'windows options cannot be set for a linux pod']
-        : [windowsLacks.split(' '), 'cannot be set for a windows pod'];
+        : [unsupportedOnWindows.split(' '), 'cannot be set for a windows pod'];
     const check = (context: object | undefined, at: string): void => {
       for (const part of lacks)
         if (context !== undefined && part in context) errors.push(forbidden(`${at}.securityContext.${part}`, detail));

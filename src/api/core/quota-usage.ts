@@ -9,7 +9,7 @@ export type Usage = ReadonlyMap<string, Quantity>;
 
 const one = quantityFromWhole(1);
 /** Core resources that a quota may also name without `count/`. */
-const namedPlainly = new Set([
+const legacyCountNames = new Set([
   'configmaps',
   'persistentvolumeclaims',
   'pods',
@@ -26,7 +26,7 @@ export function usageOf(group: string, resource: string, object: Object, wallMs:
   const usage = new Map<string, Quantity>([[`count/${group === '' ? resource : `${resource}.${group}`}`, one]]);
   if (group !== '') return usage;
   if (resource === 'pods' && !isCharged(object, wallMs)) return usage;
-  if (namedPlainly.has(resource)) usage.set(resource, one);
+  if (legacyCountNames.has(resource)) usage.set(resource, one);
   if (resource === 'pods') addPod(usage, object.spec as PodSpec);
   if (resource === 'services') addService(usage, object.spec as ServiceSpec);
   if (resource === 'persistentvolumeclaims') addClaim(usage, object.spec as PersistentVolumeClaimSpec);
@@ -116,7 +116,7 @@ export function countedResource(name: string): { readonly group: string; readonl
     const dot = name.indexOf('.');
     return dot < 0 ? { group: '', resource: name.slice(6) } : { group: name.slice(dot + 1), resource: name.slice(6, dot) };
   }
-  if (namedPlainly.has(name)) return { group: '', resource: name };
+  if (legacyCountNames.has(name)) return { group: '', resource: name };
   if (name.startsWith('services.')) return { group: '', resource: 'services' };
   if (name === 'requests.storage' || name.includes('.storageclass.storage.k8s.io/'))
     return { group: '', resource: 'persistentvolumeclaims' };

@@ -3,15 +3,19 @@ import { isQualifiedName } from '../meta/names.ts';
 import { quantityOf } from '../meta/quantity.ts';
 import { checkText, invalid, type FieldErrors } from '../validation/field-error.ts';
 
-const ofContainers = ['cpu', 'memory', 'ephemeral-storage'];
+const containerResourceNames = ['cpu', 'memory', 'ephemeral-storage'];
 const counted =
   'pods resourcequotas services replicationcontrollers secrets configmaps persistentvolumeclaims services.nodeports services.loadbalancers'.split(
     ' ',
   );
-const ofQuotas = new Set([...ofContainers.flatMap((name) => [name, `requests.${name}`, `limits.${name}`]), 'requests.storage', ...counted]);
+const quotaResourceNames = new Set([
+  ...containerResourceNames.flatMap((name) => [name, `requests.${name}`, `limits.${name}`]),
+  'requests.storage',
+  ...counted,
+]);
 
 export const isHugePages = (name: string): boolean => name.startsWith('hugepages-');
-export const isQuotaResource = (name: string): boolean => ofQuotas.has(name) || /^(requests\.)?hugepages-/.test(name);
+export const isQuotaResource = (name: string): boolean => quotaResourceNames.has(name) || /^(requests\.)?hugepages-/.test(name);
 const isNative = (name: string): boolean => !name.includes('/') || name.includes('kubernetes.io/');
 const isExtended = (name: string): boolean =>
   !isNative(name) && !name.startsWith('requests.') && isQualifiedName(`requests.${name}`).length === 0;
@@ -29,7 +33,8 @@ export function checkResourceName(errors: FieldErrors, name: string, field: stri
 export function checkContainerResourceName(errors: FieldErrors, name: string, field: string): void {
   checkResourceName(errors, name, field);
   if (!name.includes('/')) {
-    if (!ofContainers.includes(name) && !isHugePages(name)) errors.push(invalid(field, name, 'must be a standard resource for containers'));
+    if (!containerResourceNames.includes(name) && !isHugePages(name))
+      errors.push(invalid(field, name, 'must be a standard resource for containers'));
   } else if (!isNative(name) && !isExtended(name)) errors.push(invalid(field, name, "doesn't follow extended resource name standard"));
 }
 

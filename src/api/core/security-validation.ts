@@ -50,10 +50,10 @@ export function validateSecurityContext(errors: FieldErrors, context: SecurityCo
   checkProfiles(errors, context, field);
   const addsAdmin = context.capabilities?.add?.includes('CAP_SYS_ADMIN') === true;
   if (context.allowPrivilegeEscalation === false && (context.privileged === true || addsAdmin))
-    refuseEscalation(errors, context, field, addsAdmin);
+    reportEscalation(errors, context, field, addsAdmin);
 }
 
-function refuseEscalation(errors: FieldErrors, context: SecurityContext, field: string, addsAdmin: boolean): void {
+function reportEscalation(errors: FieldErrors, context: SecurityContext, field: string, addsAdmin: boolean): void {
   const refuse = (detail: string): void =>
     void errors.push({
       ...invalid(field, null, `cannot set \`allowPrivilegeEscalation\` to false and ${detail}`),

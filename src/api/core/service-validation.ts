@@ -8,8 +8,9 @@ import { checkOneOf, checkText, duplicate, forbidden, invalid, required, type Fi
 import { validateLabels } from '../validation/metadata.ts';
 import { checkPortNumberOrName } from './port-validation.ts';
 
-export const publishes = (spec: ServiceSpec): boolean => spec.type === 'NodePort' || spec.type === 'LoadBalancer';
-const isReachable = (spec: ServiceSpec): boolean => publishes(spec) || (spec.type === 'ClusterIP' && (spec.externalIPs ?? []).length > 0);
+export const usesNodePorts = (spec: ServiceSpec): boolean => spec.type === 'NodePort' || spec.type === 'LoadBalancer';
+const isReachable = (spec: ServiceSpec): boolean =>
+  usesNodePorts(spec) || (spec.type === 'ClusterIP' && (spec.externalIPs ?? []).length > 0);
 export const needsHealthPort = (spec: ServiceSpec): boolean => spec.type === 'LoadBalancer' && spec.externalTrafficPolicy === 'Local';
 
 /** Fast path: at most one IPv4 address. */
@@ -80,10 +81,10 @@ function checkPairs(errors: FieldErrors, spec: ServiceSpec): void {
     `${protocol}/${port}`,
     ...(nodePort ? [`${protocol}/node/${nodePort}`, ...(spec.type === 'ClusterIP' ? ['', ''] : [])] : []),
   ]);
-  if (new Set(taken).size < taken.length) refusePairs(errors, spec);
+  if (new Set(taken).size < taken.length) reportPortConflicts(errors, spec);
 }
 
-function refusePairs(errors: FieldErrors, { type, ports = [] }: ServiceSpec): void {
+function reportPortConflicts(errors: FieldErrors, { type, ports = [] }: ServiceSpec): void {
   ports.forEach(({ nodePort }, index) => {
     if (nodePort && type === 'ClusterIP')
       errors.push(forbidden(`spec.ports[${index}].nodePort`, "may not be used when `type` is 'ClusterIP'"));
@@ -127,7 +128,7 @@ function checkBalancer(errors: FieldErrors, spec: ServiceSpec): void {
   if (isBalancer && loadBalancerClass !== undefined) checkText(errors, loadBalancerClass, 'spec.loadBalancerClass', isQualifiedName);
 }
 
-function checkStickiness(errors: FieldErrors, timeout: number | undefined): void {
+function checkAffinityTimeout(errors: FieldErrors, timeout: number | undefined): void {
   if (timeout !== undefined && (timeout <= 0 || timeout > 86_400))
     errors.push(invalid('spec.sessionAffinityConfig.clientIP.timeoutSeconds', timeout, 'must be greater than 0 and less than 86400'));
 }
@@ -139,13 +140,13 @@ export function validateService({ spec }: Service): readonly FieldError[] {
   if (!hasPlainAddress(spec)) checkAddresses(errors, spec);
   if (errors.length > 0) return errors;
   if (ports.length === 0 && !headless && type !== 'ExternalName') errors.push(required('spec.ports'));
-  if (headless && publishes(spec)) errors.push(invalid('spec.clusterIPs[0]', 'None', `may not be set to 'None' for ${type} services`));
+  if (headless && usesNodePorts(spec)) errors.push(invalid('spec.clusterIPs[0]', 'None', `may not be set to 'None' for ${type} services`));
   if (type === 'ExternalName') checkExternalName(errors, spec);
   const names = new Set<string>();
   ports.forEach((port, index) => validatePort(errors, port, `spec.ports[${index}]`, ports.length > 1, names));
   validateLabels(errors, spec.selector, 'spec.selector');
   checkOneOf(errors, sessionAffinity, 'spec.sessionAffinity', ['ClientIP', 'None']);
-  if (sessionAffinity === 'ClientIP') checkStickiness(errors, spec.sessionAffinityConfig?.clientIP?.timeoutSeconds);
+  if (sessionAffinity === 'ClientIP') checkAffinityTimeout(errors, spec.sessionAffinityConfig?.clientIP?.timeoutSeconds);
   spec.externalIPs?.forEach((ip, index) => {
     checkIp(errors, ip, `spec.externalIPs[${index}]`);
     checkReachableIp(errors, ip, `spec.externalIPs[${index}]`);

@@ -3,7 +3,7 @@ import type { Service, ServicePort, ServiceSpec } from '../generated/core-v1.ts'
 import { columns, declareKind, fill, mapField, mapSame } from '../kind.ts';
 import { definedFields } from '../meta/defined-fields.ts';
 import { age, formatLabels, none } from '../printing/cells.ts';
-import { needsHealthPort, publishes, validateService, validateServiceUpdate } from './service-validation.ts';
+import { needsHealthPort, usesNodePorts, validateService, validateServiceUpdate } from './service-validation.ts';
 import { validateServiceStatus } from '../networking/load-balancer-status.ts';
 
 function defaultService(service: Service): Service {
@@ -22,7 +22,7 @@ function defaultService(service: Service): Service {
       return next.targetPort === undefined || next.targetPort === 0 || next.targetPort === '' ? { ...next, targetPort: next.port } : next;
     }),
   );
-  if (publishes(spec)) spec = fill(spec, { externalTrafficPolicy: 'Cluster' });
+  if (usesNodePorts(spec)) spec = fill(spec, { externalTrafficPolicy: 'Cluster' });
   else if ((spec.externalIPs ?? []).length > 0) spec = fill(spec, { externalTrafficPolicy: 'Cluster' });
   if (spec.type !== 'ExternalName') spec = fill(spec, { internalTrafficPolicy: 'Cluster' });
   if (spec.type === 'LoadBalancer') spec = fill(spec, { allocateLoadBalancerNodePorts: true });
@@ -69,7 +69,7 @@ function dropTypeDependentFields(service: Service, old: Service): Service {
     if (before.allocateLoadBalancerNodePorts === spec.allocateLoadBalancerNodePorts) without('allocateLoadBalancerNodePorts');
     if (before.loadBalancerClass === spec.loadBalancerClass) without('loadBalancerClass');
   }
-  if (publishes(before) && !publishes(spec) && before.externalTrafficPolicy === spec.externalTrafficPolicy)
+  if (usesNodePorts(before) && !usesNodePorts(spec) && before.externalTrafficPolicy === spec.externalTrafficPolicy)
     without('externalTrafficPolicy');
   return spec === service.spec ? service : { ...service, spec };
 }

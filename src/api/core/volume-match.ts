@@ -30,7 +30,7 @@ export interface VolumeSearch {
 }
 
 /** Whether the volume is kept for this claim and no other. */
-export function isKeptFor({ spec }: PersistentVolume, { metadata }: PersistentVolumeClaim): boolean {
+export function isReservedFor({ spec }: PersistentVolume, { metadata }: PersistentVolumeClaim): boolean {
   const { claimRef } = spec;
   return (
     claimRef !== undefined &&
@@ -68,7 +68,7 @@ export function findVolume(
   const alive = volumes.filter(({ metadata }) => metadata.deletionTimestamp === undefined && taken?.has(metadata.name) !== true);
   const isNear = (volume: PersistentVolume): boolean => place === undefined || isReachable(volume, place);
   // A volume that is reserved for the claim matches even if its class differs.
-  const kept = alive.find((volume) => isKeptFor(volume, claim) && [undefined, otherClass].includes(mismatchOf(volume, claim)));
+  const kept = alive.find((volume) => isReservedFor(volume, claim) && [undefined, otherClass].includes(mismatchOf(volume, claim)));
   if (kept !== undefined) return isNear(kept) ? kept : undefined;
   if (waits && place === undefined) return undefined;
   const free = alive.filter(

@@ -24,7 +24,7 @@ export function validateVolumes(errors: FieldErrors, volumes: readonly Volume[] 
 }
 
 /** The required fields of each source. */
-const needs: Readonly<Record<string, string>> = {
+const requiredFields: Readonly<Record<string, string>> = {
   hostPath: 'path',
   gitRepo: 'repository',
   gcePersistentDisk: 'pdName',
@@ -60,7 +60,7 @@ export function checkSources(errors: FieldErrors, sources: readonly string[], ho
   else {
     const source = (holder as Readonly<Record<string, Readonly<Record<string, unknown>>>>)[first] ?? {};
     const at = `${field}.${first === 'gcePersistentDisk' ? 'persistentDisk' : first}`;
-    for (const part of (needs[first] ?? '').split(' '))
+    for (const part of (requiredFields[first] ?? '').split(' '))
       if (part !== '' && (source[part] === undefined || source[part] === '')) errors.push(required(`${at}.${part}`));
     if (first === 'hostPath' || first === 'local') checkHostPath(errors, source as unknown as HostPathVolumeSource, at);
     else if (first === 'nfs' && !String(source['path'] ?? '').startsWith('/'))
@@ -173,7 +173,7 @@ function checkFileOfResource(errors: FieldErrors, ref: DownwardAPIVolumeFile['re
   else errors.push(required(field, 'one of fieldRef and resourceFieldRef is required'));
 }
 
-function refuseExpiration(errors: FieldErrors, seconds: number, field: string): void {
+function reportInvalidExpiration(errors: FieldErrors, seconds: number, field: string): void {
   errors.push(invalid(field, seconds, `may not specify a duration ${seconds < 600 ? 'less than 10 minutes' : 'larger than 2^32 seconds'}`));
 }
 
@@ -183,8 +183,8 @@ function checkProjected(errors: FieldErrors, { defaultMode, sources }: Projected
   sources?.forEach((source, index) => {
     const at = `${field}.sources[${index}]`;
     const { secret, configMap, downwardAPI, serviceAccountToken: token } = source;
-    const checkTwice = (path: string, told: string): void => {
-      if (path && paths.has(path)) errors.push(invalid(field, told, 'conflicting duplicate paths'));
+    const checkTwice = (path: string, sourceName: string): void => {
+      if (path && paths.has(path)) errors.push(invalid(field, sourceName, 'conflicting duplicate paths'));
       paths.add(path);
     };
     for (const [name, from] of [
@@ -200,7 +200,7 @@ function checkProjected(errors: FieldErrors, { defaultMode, sources }: Projected
     for (const { path } of downwardAPI?.items ?? []) checkTwice(path, path);
     if (token !== undefined) {
       const seconds = token.expirationSeconds ?? 0;
-      if (seconds < 600 || seconds > 2 ** 32) refuseExpiration(errors, seconds, `${at}.serviceAccountToken.expirationSeconds`);
+      if (seconds < 600 || seconds > 2 ** 32) reportInvalidExpiration(errors, seconds, `${at}.serviceAccountToken.expirationSeconds`);
       checkPath(errors, token.path, `${field}.path`);
     }
     if (Object.keys(source).length > 1) errors.push(forbidden(at, 'may not specify more than 1 volume type per source'));

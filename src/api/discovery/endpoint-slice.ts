@@ -4,7 +4,7 @@ import { columns, declareKind, fill, mapField, mapSame } from '../kind.ts';
 import { isDns1123Label, isDns1123Subdomain, isQualifiedName } from '../meta/names.ts';
 import { checkIp, checkReachableIp } from '../networking/address-validation.ts';
 import { parseIp } from '../networking/ip.ts';
-import { age, someOf, unset } from '../printing/cells.ts';
+import { age, truncatedList, unset } from '../printing/cells.ts';
 import { checkOneOf, checkText, duplicate, invalid, required, tooMany, type FieldErrors } from '../validation/field-error.ts';
 import { immutableField } from '../validation/metadata.ts';
 
@@ -86,8 +86,8 @@ export const endpointSliceKind = declareKind<EndpointSlice>({
     return [
       slice.metadata.name,
       slice.addressType,
-      ports.length === 0 ? unset : someOf(ports, 3),
-      addresses.length === 0 ? unset : someOf(addresses, 3),
+      ports.length === 0 ? unset : truncatedList(ports, 3),
+      addresses.length === 0 ? unset : truncatedList(addresses, 3),
       age(slice, nowMs),
     ];
   },

@@ -7,7 +7,7 @@ import { age, none } from '../printing/cells.ts';
 import { checkOneOf, forbidden, invalid, notSupported, required, type FieldErrors } from '../validation/field-error.ts';
 import { conditionTypes } from '../validation/status.ts';
 
-const mostPrecedence = 10_000;
+const maxPrecedence = 10_000;
 const verbs = ['*', 'create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'proxy', 'update', 'watch'];
 const pathVerbs = ['*', 'delete', 'get', 'head', 'options', 'patch', 'post', 'put'];
 
@@ -16,8 +16,7 @@ function validate({ metadata, spec = {} }: Unvalidated<FlowSchema>): readonly Fi
   const errors: FieldErrors = [];
   const precedence = spec.matchingPrecedence ?? 0;
   if (precedence <= 0) errors.push(invalid('spec.matchingPrecedence', precedence, 'must be a positive value'));
-  if (precedence > mostPrecedence)
-    errors.push(invalid('spec.matchingPrecedence', precedence, `must not be greater than ${mostPrecedence}`));
+  if (precedence > maxPrecedence) errors.push(invalid('spec.matchingPrecedence', precedence, `must not be greater than ${maxPrecedence}`));
   if (precedence === 1 && metadata.name !== 'exempt')
     errors.push(invalid('spec.matchingPrecedence', precedence, "only the schema named 'exempt' may have matchingPrecedence 1"));
   if (spec.distinguisherMethod !== undefined)

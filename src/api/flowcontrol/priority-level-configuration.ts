@@ -12,8 +12,8 @@ interface Queuing {
   readonly queueLengthLimit?: number;
 }
 
-const mostQueues = 10_000_000;
-const mostEntropyBits = 60;
+const maxQueues = 10_000_000;
+const maxEntropyBits = 60;
 
 /** As pkg/apis/flowcontrol/validation. */
 function validate({ metadata, spec }: PriorityLevelConfiguration): readonly FieldError[] {
@@ -61,23 +61,23 @@ function validateQueuing(errors: FieldErrors, { queues = 0, handSize = 0, queueL
     ['handSize', handSize],
   ] as const)
     if (value <= 0) errors.push(invalid(`${at}.${name}`, value, 'must be positive'));
-  if (queues > mostQueues) errors.push(invalid(`${at}.queues`, queues, `must not be greater than ${mostQueues}`));
+  if (queues > maxQueues) errors.push(invalid(`${at}.queues`, queues, `must not be greater than ${maxQueues}`));
   else if (handSize > queues) errors.push(invalid(`${at}.handSize`, handSize, `should not be greater than queues (${queues})`));
-  else if (entropyBits(queues, handSize) > mostEntropyBits)
+  else if (entropyBits(queues, handSize) > maxEntropyBits)
     errors.push(
       invalid(
         `${at}.handSize`,
         handSize,
-        `required entropy bits of deckSize ${queues} and handSize ${handSize} should not be greater than ${mostEntropyBits}`,
+        `required entropy bits of deckSize ${queues} and handSize ${handSize} should not be greater than ${maxEntropyBits}`,
       ),
     );
 }
 
 /** Bits that are needed to deal a hand: of queues × (queues-1) × ... ways. */
 function entropyBits(queues: number, handSize: number): number {
-  let ways = 1n;
-  for (let dealt = 0; dealt < handSize && ways < 1n << 64n; dealt++) ways *= BigInt(queues - dealt);
-  return ways.toString(2).length;
+  let combinations = 1n;
+  for (let dealt = 0; dealt < handSize && combinations < 1n << 64n; dealt++) combinations *= BigInt(queues - dealt);
+  return combinations.toString(2).length;
 }
 
 export const priorityLevelConfigurationKind = declareKind<PriorityLevelConfiguration>({

@@ -95,7 +95,7 @@ function wrongType(value: unknown, shape: Shape, place: Place | undefined, pass:
  * Values that already decoded without changes, with their definition. Objects are immutable, so shared parts (a template of a thousand
  * pods, the unchanged parts of a patched object) are checked only once.
  */
-const sound = new WeakMap<object, string>();
+const alreadyDecoded = new WeakMap<object, string>();
 /** Copies the fields before `end`. This avoids `delete`, which turns an object into a slow, larger dictionary in V8. */
 function partBefore(end: string, object: Readonly<Record<string, unknown>>): Record<string, unknown> {
   const part: Record<string, unknown> = {};
@@ -106,24 +106,24 @@ function partBefore(end: string, object: Readonly<Record<string, unknown>>): Rec
   return part;
 }
 /** Fields that Go writes even when they are unset. It never omits a struct, and a time is a struct. */
-const said: ReadonlySet<string> = new Set(
+const alwaysWrittenNames: ReadonlySet<string> = new Set(
   `PodCondition.lastProbeTime PersistentVolumeClaimCondition.lastProbeTime TypedLocalObjectReference.apiGroup TypedObjectReference.apiGroup ResourceFieldSelector.divisor
 Event.eventTime Event.firstTimestamp Event.lastTimestamp Event.source Event.deprecatedFirstTimestamp Event.deprecatedLastTimestamp Event.deprecatedSource Event.regarding
 Node.status NodeStatus.daemonEndpoints NodeStatus.nodeInfo NodeDaemonEndpoints.kubeletEndpoint`.split(/\s/),
 );
 const zeros: Readonly<Record<string, unknown>> = { string: '', int32: 0, int64: 0, boolean: false, 'int-or-string': 0, quantity: '0' };
-const spokenZerosOf = new Map<string, readonly Field[]>();
+const alwaysWrittenCache = new Map<string, readonly Field[]>();
 
 /** The fields of a definition that are always written. */
-function spokenZeros(definition: Definition, of: string): readonly Field[] {
-  let found = spokenZerosOf.get(of);
+function alwaysWrittenFields(definition: Definition, of: string): readonly Field[] {
+  let found = alwaysWrittenCache.get(of);
   if (found === undefined) {
     found = [...definition.fields.values()].filter(
       ({ name, required, pointer, shape }) =>
-        said.has(`${of.slice(of.lastIndexOf('.') + 1)}.${name}`) ||
+        alwaysWrittenNames.has(`${of.slice(of.lastIndexOf('.') + 1)}.${name}`) ||
         (required && !pointer && (shape.kind in zeros || (shape.kind === 'struct' && shape.definition !== 'meta.v1.LabelSelector'))),
     );
-    spokenZerosOf.set(of, found);
+    alwaysWrittenCache.set(of, found);
   }
   return found;
 }
@@ -134,12 +134,12 @@ const zeroOf = ({ shape, pointer }: Field): unknown => {
   return zeros[shape.kind] ?? null;
 };
 /** Smaller structs are faster to decode again than to look up. */
-const leastRemembered = 4;
+const minRemembered = 4;
 
 function readStruct(value: unknown, definitionName: string, path: string, goPath: string, place: Place | undefined, pass: Pass): unknown {
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     return wrongType(value, { kind: 'struct', definition: definitionName }, place, pass);
-  if (sound.get(value) === definitionName) return value;
+  if (alreadyDecoded.get(value) === definitionName) return value;
   const problems = pass.strict.length;
   const definition = definitionOf(definitionName);
   const source = value as Readonly<Record<string, unknown>>;
@@ -172,17 +172,17 @@ function readStruct(value: unknown, definitionName: string, path: string, goPath
       changed[key] = read;
     }
   }
-  for (const field of spokenZeros(definition, definitionName))
+  for (const field of alwaysWrittenFields(definition, definitionName))
     if ((source[field.name] ?? undefined) === undefined && !(source[field.name] === null && zeroOf(field) === null))
       fewer = { ...(fewer ?? changed ?? source), [field.name]: zeroOf(field) };
   if (fewer !== undefined || changed !== undefined) return fewer ?? changed;
-  if (fields >= leastRemembered && pass.error === undefined && pass.strict.length === problems) sound.set(source, definitionName);
+  if (fields >= minRemembered && pass.error === undefined && pass.strict.length === problems) alreadyDecoded.set(source, definitionName);
   return source;
 }
 
 function readField(value: unknown, field: Field, definition: string, struct: string, path: string, goPath: string, pass: Pass): unknown {
   if (value === null || value === undefined)
-    return value === null && said.has(`${struct}.${field.name}`) && zeroOf(field) === null ? null : dropped;
+    return value === null && alwaysWrittenNames.has(`${struct}.${field.name}`) && zeroOf(field) === null ? null : dropped;
   const shape = field.shape;
   // The common case first: a text that stays.
   if (shape.kind === 'string' && typeof value === 'string') return value === '' && !field.required && !field.pointer ? dropped : value;

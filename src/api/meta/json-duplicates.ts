@@ -33,17 +33,17 @@ export function orderOfFields(text: string): FieldOrder {
       if (!firsts.has(path)) firsts.set(path, at);
     },
   );
-  const told = (path: string): string => `duplicate field "${path}"`;
+  const messageFor = (path: string): string => `duplicate field "${path}"`;
   return {
     duplicates: [...seconds.keys()],
-    problems: [...seconds.keys()].map(told),
+    problems: [...seconds.keys()].map(messageFor),
     inOrder: (strict) => {
       const unknown = strict.map((problem) => /^unknown field "(.*)"$/.exec(problem)?.[1] ?? '');
       const isKnown = (path: string): boolean =>
         unknown.every((each) => path !== each && !path.startsWith(`${each}.`) && !path.startsWith(`${each}[`));
       const places = [
         ...strict.map((text, index) => ({ text, at: firsts.get(unknown[index] ?? '') ?? 0 })),
-        ...[...seconds].filter(([path]) => isKnown(path)).map(([path, at]) => ({ text: told(path), at })),
+        ...[...seconds].filter(([path]) => isKnown(path)).map(([path, at]) => ({ text: messageFor(path), at })),
       ];
       return places.sort((a, b) => a.at - b.at).map((each) => each.text);
     },

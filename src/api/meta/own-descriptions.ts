@@ -1,7 +1,7 @@
 // Terrarium's own descriptions of the most used kinds. They are shown when the upstream descriptions are not loaded or lack a field. A
 // line is `field text`; a line with `=` starts and describes a definition.
 
-const anywhere = `
+const commonFields = `
 apiVersion The group and version of this object's shape, such as apps/v1; v1 alone is the core group.
 kind The name of the type, such as Pod.
 metadata Name, labels and whatever else every object has.
@@ -439,7 +439,7 @@ function parse(): ReadonlyMap<string, ReadonlyMap<string, string>> {
   const found = new Map<string, Map<string, string>>();
   let current = new Map<string, string>();
   found.set('', current);
-  for (const line of `${anywhere}${texts}`.split('\n')) {
+  for (const line of `${commonFields}${texts}`.split('\n')) {
     const blank = line.indexOf(' ');
     if (blank < 0) continue;
     if (line.startsWith('=')) found.set(line.slice(1, blank), (current = new Map([['', line.slice(blank + 1)]])));

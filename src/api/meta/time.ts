@@ -53,7 +53,7 @@ export function fromCivil(year: number, month: number, day: number, hour = 0, mi
   return daysFromCivil(year, month, day) * dayMs + hour * 3_600_000 + minute * 60_000 + second * 1000 + millisecond;
 }
 
-const two = (n: number): string => (n < 10 ? `0${n}` : `${n}`);
+const twoDigits = (n: number): string => (n < 10 ? `0${n}` : `${n}`);
 
 let lastDay = Number.NaN;
 let lastDate = '';
@@ -61,7 +61,7 @@ let lastDate = '';
 function dateOf(day: number): string {
   if (day !== lastDay) {
     const civil = civilTime(day * dayMs);
-    lastDate = `${String(civil.year).padStart(4, '0')}-${two(civil.month)}-${two(civil.day)}`;
+    lastDate = `${String(civil.year).padStart(4, '0')}-${twoDigits(civil.month)}-${twoDigits(civil.day)}`;
     lastDay = day;
   }
   return lastDate;
@@ -72,7 +72,7 @@ export function formatTime(ms: number): string {
   const seconds = Math.floor(ms / 1000);
   const day = Math.floor(seconds / 86_400);
   const rest = seconds - day * 86_400;
-  return `${dateOf(day)}T${two(Math.floor(rest / 3600))}:${two(Math.floor(rest / 60) % 60)}:${two(rest % 60)}Z`;
+  return `${dateOf(day)}T${twoDigits(Math.floor(rest / 3600))}:${twoDigits(Math.floor(rest / 60) % 60)}:${twoDigits(rest % 60)}Z`;
 }
 
 /** metav1.MicroTime: `2026-05-01T10:00:00.000000Z`. */
@@ -129,7 +129,7 @@ export function rfc1123(time: string | undefined | null): string {
   const ms = parseTime(time);
   if (ms === undefined) return 'Mon, 01 Jan 0001 00:00:00 +0000';
   const { weekday, day, month, year, hour, minute, second } = civilTime(ms);
-  return `${weekdays[weekday]}, ${two(day)} ${months[month - 1]} ${year} ${two(hour)}:${two(minute)}:${two(second)} +0000`;
+  return `${weekdays[weekday]}, ${twoDigits(day)} ${months[month - 1]} ${year} ${twoDigits(hour)}:${twoDigits(minute)}:${twoDigits(second)} +0000`;
 }
 
 /** duration.HumanDuration: `5s`, `2m30s`, `12m`, `3h5m`, `8h`, `2d3h`, `10d`, `2y30d`. */

@@ -2,7 +2,7 @@
 import type { HTTPIngressPath, Ingress, IngressBackend, IngressClass } from '../generated/networking-v1.ts';
 import { columns, declareKind, fill, mapField } from '../kind.ts';
 import { isDns1123Label, isDns1123Subdomain, isPortName, isPortNumber } from '../meta/names.ts';
-import { age, none, someOf } from '../printing/cells.ts';
+import { age, none, truncatedList } from '../printing/cells.ts';
 import { checkOneOf, checkText, forbidden, invalid, required, tooLong, type FieldErrors } from '../validation/field-error.ts';
 import { checkSegment, immutableField } from '../validation/metadata.ts';
 import { parseIp } from './ip.ts';
@@ -139,7 +139,7 @@ export const ingressKind = declareKind<Ingress>({
     return [
       ingress.metadata.name,
       ingress.spec.ingressClassName ?? none,
-      hosts.length === 0 ? '*' : someOf(hosts, 3),
+      hosts.length === 0 ? '*' : truncatedList(hosts, 3),
       [...new Set(addresses)].sort().join(','),
       (ingress.spec.tls ?? []).length > 0 ? '80, 443' : '80',
       age(ingress, nowMs),

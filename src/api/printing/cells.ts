@@ -16,7 +16,7 @@ export function containerCells(spec: PodSpec | undefined): readonly [names: stri
 }
 
 /** `a,b,c + 2 more...` */
-export function someOf(items: readonly string[], max: number): string {
+export function truncatedList(items: readonly string[], max: number): string {
   if (items.length <= max) return items.join(',');
   return `${items.slice(0, max).join(',')} + ${items.length - max} more...`;
 }

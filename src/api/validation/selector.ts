@@ -20,7 +20,7 @@ export function validateLabelSelector(errors: FieldErrors, selector: LabelSelect
     const at = `${field}.matchExpressions[${index}]`;
     checkOperator(errors, requirement.operator, requirement.values ?? [], at);
     checkText(errors, requirement.key, `${at}.key`, isQualifiedName);
-    requirement.values?.forEach((value, at2) => checkText(errors, value, `${at}.values[${at2}]`, isValidLabelValue));
+    requirement.values?.forEach((value, valueIndex) => checkText(errors, value, `${at}.values[${valueIndex}]`, isValidLabelValue));
   });
 }
 

@@ -25,7 +25,7 @@ export type YamlNode =
 export { YamlError } from './token.ts';
 
 /** Less than go-yaml's 10,000, because JavaScript's stack is smaller. */
-const mostDepth = 1000;
+const maxDepth = 1000;
 const tooDeep = 'exceeded max depth of 10000';
 
 class Parser {
@@ -72,7 +72,7 @@ class Parser {
   /** Checks alias expansion here, once for all consumers. */
   private document(): YamlNode {
     const root = this.node(true, false);
-    if (this.hasAliases) refuseBomb(root);
+    if (this.hasAliases) rejectAliasBomb(root);
     return root;
   }
 
@@ -81,7 +81,7 @@ class Parser {
   }
 
   private node(block: boolean, indentless: boolean): YamlNode {
-    if (++this.depth > mostDepth) this.fail(tooDeep, this.scanner.peek());
+    if (++this.depth > maxDepth) this.fail(tooDeep, this.scanner.peek());
     try {
       return this.nodeInside(block, indentless);
     } finally {
@@ -274,7 +274,7 @@ const scalarExtent: Extent = { size: 1, depth: 1 };
  * Rejects alias bombs: as in go-yaml, a document whose nodes mostly come from aliases, and also one that aliases make too deep for
  * recursion.
  */
-function refuseBomb(root: YamlNode): void {
+function rejectAliasBomb(root: YamlNode): void {
   const extents = new Map<YamlNode, Extent>();
   // An anchor stands before its aliases: when an alias is met, its node is known, and this goes no deeper than the text.
   const extentOf = (node: YamlNode): Extent => {
@@ -303,7 +303,7 @@ function refuseBomb(root: YamlNode): void {
   else if (size >= 4_000_000) allowed = 0.1;
   else allowed = 0.99 - (0.89 * (size - 400_000)) / 3_600_000;
   if (size - extents.size > 1000 && share > allowed) throw new YamlError('document contains excessive aliasing', nowhere, false);
-  if (depth > mostDepth) throw new YamlError(tooDeep, nowhere, false);
+  if (depth > maxDepth) throw new YamlError(tooDeep, nowhere, false);
 }
 
 /** `__proto__` as a key must stay a key. */

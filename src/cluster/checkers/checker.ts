@@ -38,12 +38,12 @@ export class CheckerSet {
 
   see(event: TraceEvent): void {
     const { type } = event.data;
-    let concerned = this.byType.get(type);
-    if (concerned === undefined) {
-      concerned = [...this.all, ...this.checkers.filter((each) => each.sees?.includes(type) === true)];
-      this.byType.set(type, concerned);
+    let subscribed = this.byType.get(type);
+    if (subscribed === undefined) {
+      subscribed = [...this.all, ...this.checkers.filter((each) => each.sees?.includes(type) === true)];
+      this.byType.set(type, subscribed);
     }
-    for (const checker of concerned) {
+    for (const checker of subscribed) {
       const text = checker.see(event);
       if (text !== undefined) this.violations.push({ checker: checker.name, atMs: event.atMs, event: event.id, text });
     }

@@ -9,8 +9,8 @@ import {
   causesAreOlder,
   changesAreSentInOrder,
   committedNeverChanges,
-  everybodyTalksToTheApiServer,
-  noProgramBreaks,
+  onlyAllowedConnections,
+  noProgramPanics,
   revisionsGrow,
 } from './checkers.ts';
 import { answersAreCommitted, operationsAreLinearizable, watchersMissNothing } from './client-history.ts';
@@ -28,18 +28,18 @@ interface Planted {
 
 /** The violations that the checker reports for these events. */
 function judge(checker: Checker, events: readonly Planted[]): string[] {
-  const said: string[] = [];
+  const output: string[] = [];
   let atMs = 0;
   checker.attach?.(fakeWorld(events));
   events.forEach(({ machine = 'm1-k8s', process = 'main', cause = 0, data, atMs: given }, at) => {
     atMs = given ?? atMs + 1;
     expect(checker.sees === undefined || checker.sees.includes(data.type), `${checker.name} does not ask for ${data.type}`).toBe(true);
     const text = checker.see({ id: (at + 1) as EventId, atMs, machine, process, cause: cause as EventId, data: data as TraceData });
-    if (text !== undefined) said.push(text);
+    if (text !== undefined) output.push(text);
   });
   const end = checker.finish?.();
-  if (end !== undefined) said.push(end);
-  return said;
+  if (end !== undefined) output.push(end);
+  return output;
 }
 
 const leads = (member: string, term: number): Planted => ({ data: { type: 'etcd.role', member, role: 'leader', term, leader: member } });
@@ -413,7 +413,7 @@ const cases: readonly Case[] = [
     },
   },
   {
-    make: everybodyTalksToTheApiServer,
+    make: onlyAllowedConnections,
     broken: {
       'a scheduler at etcd': [starts('m1-k8s', 'kube-scheduler'), starts('m2-k8s', 'etcd'), dials('kube-scheduler', 'etcd', 'etcd')],
     },
@@ -476,7 +476,7 @@ const cases: readonly Case[] = [
     },
   },
   {
-    make: noProgramBreaks,
+    make: noProgramPanics,
     broken: {
       'a TypeError': [exits('kubelet', "TypeError: Cannot read properties of undefined (reading 'x')")],
       'a broken invariant': [exits('etcd', 'AssertionFailure: etcd m1: two leaders')],

@@ -69,20 +69,20 @@ function equal(a: unknown, b: unknown): boolean {
 /** Every API server sends each change of an object once, in the order of revisions. */
 export function changesAreSentInOrder(): Checker {
   /** The last revision sent, by server and key. */
-  const told = new Map<string, number>();
+  const lastSent = new Map<string, number>();
   return {
     name: 'changes are sent once, in order',
     sees: ['process.started', 'apiserver.watch-sent'],
     see(event) {
       const data = read(event);
       if (data.type === 'process.started') {
-        for (const key of [...told.keys()]) if (key.startsWith(`${event.machine}/${data.name} `)) told.delete(key);
+        for (const key of [...lastSent.keys()]) if (key.startsWith(`${event.machine}/${data.name} `)) lastSent.delete(key);
         return undefined;
       }
       if (data.type !== 'apiserver.watch-sent') return undefined;
       const key = `${event.machine}/${event.process} ${data.key}`;
-      const before = told.get(key);
-      told.set(key, data.revision);
+      const before = lastSent.get(key);
+      lastSent.set(key, data.revision);
       return before === undefined || data.revision > before
         ? undefined
         : `${event.machine}/${event.process} sent ${data.key} at revision ${data.revision} after ${before}`;
@@ -110,7 +110,7 @@ const controlPlane =
   /^(etcd|kube-apiserver|kube-scheduler|kube-controller-manager|cloud-controller-manager|kubelet|containerd|kube-proxy|calico-node|coredns|kubeadm|metrics-server|load-balancer|kubectl)$/;
 
 /** Components talk only to the API server, except for etcd's peers and clients and the kubelet's runtime and probes. */
-export function everybodyTalksToTheApiServer(): Checker {
+export function onlyAllowedConnections(): Checker {
   const programs = new Map<string, string>();
   return {
     name: 'no component talks past the API server',
@@ -146,7 +146,7 @@ export function revisionsGrow(): Checker {
 }
 
 /** A program may fail because of a fault, but never because of a bug in its code. */
-export function noProgramBreaks(): Checker {
+export function noProgramPanics(): Checker {
   return {
     name: 'no program ends by a mistake in its code',
     sees: ['process.exited', 'apiserver.refused'],
@@ -177,7 +177,7 @@ export function allCheckers(): readonly Checker[] {
     leaseHasOneHolder(),
     deposedLeadersStop(),
     podOnOneNode(),
-    everybodyTalksToTheApiServer(),
-    noProgramBreaks(),
+    onlyAllowedConnections(),
+    noProgramPanics(),
   ];
 }

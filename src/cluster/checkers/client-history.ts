@@ -15,7 +15,7 @@ interface Change {
 }
 
 /** Every change of the client's ConfigMaps, in the order of revisions, as the first member applied it. */
-class Agreed {
+class CommittedHistory {
   readonly changes: Change[] = [];
   readonly byName = new Map<string, Change[]>();
   private revision = 0;
@@ -67,7 +67,7 @@ export function operationsAreLinearizable(): Checker {
   /** The newest revision that was answered, by key. */
   const newest = new Map<string, number>();
   let isStale = false;
-  const agreed = new Agreed();
+  const agreed = new CommittedHistory();
   const storedOf = (key: string): ReadonlySet<string> =>
     new Set((agreed.byName.get(`register-${key}`) ?? []).flatMap(({ value }) => (value === undefined ? [] : [value])));
   const histories = new Map<string, Operation[]>();
@@ -142,7 +142,7 @@ function firstBreak(history: readonly Operation[], stored: ReadonlySet<string>):
 
 /** A returned object equals the one committed at its revision. In a list, it is the newest one at the list's revision. */
 export function answersAreCommitted(): Checker {
-  const agreed = new Agreed();
+  const agreed = new CommittedHistory();
   return {
     name: 'what is answered was agreed upon',
     sees: ['etcd.revision', 'checker.answered'],
@@ -173,7 +173,7 @@ export function answersAreCommitted(): Checker {
  * no earlier change is outstanding. Only a list (at the start, or after "410 Gone") may skip changes.
  */
 export function watchersMissNothing(): Checker {
-  const agreed = new Agreed();
+  const agreed = new CommittedHistory();
   const places = new Map<string, { next: number; revision: number }>();
   return {
     name: 'every watcher sees every revision once, in order',

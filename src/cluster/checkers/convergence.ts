@@ -10,7 +10,7 @@ interface Place {
   readonly program: string;
 }
 
-function* placesOf(world: World): Generator<Place> {
+function* runningProcesses(world: World): Generator<Place> {
   for (const machine of world.machines)
     for (const process of machine.processes())
       if (process.state === 'running') yield { machine: machine.name, process: process.name, program: process.program };
@@ -31,7 +31,7 @@ const computed: ReadonlySet<string> = new Set(['apiservices']);
 /** Describes a copy that still differs, or returns undefined. `members` is the expected number of etcd members. */
 export function describeDivergence(world: World, members: number): string | undefined {
   const states: { readonly where: string; readonly state: StateView }[] = [];
-  for (const { machine, process, program } of placesOf(world)) {
+  for (const { machine, process, program } of runningProcesses(world)) {
     if (program !== 'etcd') continue;
     const state = world.view(machine, process, 'state') as StateView | undefined;
     if (state !== undefined) states.push({ where: machine, state });
@@ -43,7 +43,7 @@ export function describeDivergence(world: World, members: number): string | unde
     if (text !== undefined) return `etcd on ${first.where} and ${where}: ${text}`;
   }
   const counts = countByFolder(first.state.keys);
-  for (const place of placesOf(world)) {
+  for (const place of runningProcesses(world)) {
     const text =
       place.program === 'kube-apiserver'
         ? describeCaches(world, place, first.state.keys, counts)

@@ -45,10 +45,10 @@ export function leaseHasOneHolder(): Checker {
 }
 
 /** renewDeadline + retryPeriod + 1 s for requests in flight. */
-const beliefLimitMs = 13_000;
+const stepDownLimitMs = 13_000;
 const writes = new Set(['create', 'update', 'patch', 'delete']);
 
-interface Believer {
+interface ElectedLeader {
   readonly lease: string;
   /** Set when another one was elected. */
   successor: string | undefined;
@@ -59,14 +59,15 @@ interface Believer {
 }
 
 export function deposedLeadersStop(): Checker {
-  const believers = new Map<string, Believer>();
+  const electedLeaders = new Map<string, ElectedLeader>();
   const frozen = new Set<string>();
   /** In-flight requests of deposed holders. */
   const sent = new Map<number, string>();
   const received = new Map<number, { readonly place: string; readonly verb: string; readonly resource: string }>();
-  const ranFor = (each: Believer, nowMs: number): number => each.ranMs + (each.runsSinceMs === undefined ? 0 : nowMs - each.runsSinceMs);
+  const ranFor = (each: ElectedLeader, nowMs: number): number =>
+    each.ranMs + (each.runsSinceMs === undefined ? 0 : nowMs - each.runsSinceMs);
   const stop = (place: string): void => {
-    believers.delete(place);
+    electedLeaders.delete(place);
   };
   return {
     name: 'a deposed leader stops acting',
@@ -87,7 +88,10 @@ export function deposedLeadersStop(): Checker {
       switch (data.type) {
         case 'net.message': {
           const from = `${data.from.machine}/${data.from.process}`;
-          if (believers.get(from)?.successor !== undefined && (data.body as { readonly kind?: string } | undefined)?.kind === 'request')
+          if (
+            electedLeaders.get(from)?.successor !== undefined &&
+            (data.body as { readonly kind?: string } | undefined)?.kind === 'request'
+          )
             sent.set(event.id, from);
           return undefined;
         }
@@ -102,42 +106,42 @@ export function deposedLeadersStop(): Checker {
           const request = received.get(data.request);
           if (request === undefined) return undefined;
           received.delete(data.request);
-          const believer = believers.get(request.place);
+          const leader = electedLeaders.get(request.place);
           if (
-            believer?.successor === undefined ||
+            leader?.successor === undefined ||
             data.code >= 300 ||
             !writes.has(request.verb) ||
             /^(leases|events)\b/.test(request.resource)
           )
             return undefined;
-          const ranMs = ranFor(believer, event.atMs);
-          return ranMs > beliefLimitMs
-            ? `${request.place} still does ${request.verb} ${request.resource}, ${ranMs.toFixed(0)} ms of its own time after ${believer.successor} had taken ${believer.lease}`
+          const ranMs = ranFor(leader, event.atMs);
+          return ranMs > stepDownLimitMs
+            ? `${request.place} still does ${request.verb} ${request.resource}, ${ranMs.toFixed(0)} ms of its own time after ${leader.successor} had taken ${leader.lease}`
             : undefined;
         }
         case 'lease.acquired': {
-          for (const [place, each] of believers) {
+          for (const [place, each] of electedLeaders) {
             if (place === here || each.lease !== data.lease || each.successor !== undefined) continue;
             each.successor = here;
             each.ranMs = 0;
             each.runsSinceMs = frozen.has(place) ? undefined : event.atMs;
           }
-          believers.set(here, { lease: data.lease, successor: undefined, ranMs: 0, runsSinceMs: event.atMs });
+          electedLeaders.set(here, { lease: data.lease, successor: undefined, ranMs: 0, runsSinceMs: event.atMs });
           return undefined;
         }
         case 'lease.lost': {
-          const believer = believers.get(here);
-          if (believer === undefined) return undefined;
-          if (believer.successor === undefined) {
+          const leader = electedLeaders.get(here);
+          if (leader === undefined) return undefined;
+          if (leader.successor === undefined) {
             // The holder knows that it lost the lease. Only its in-flight requests may still arrive.
-            believer.successor = 'nobody yet';
-            believer.ranMs = 0;
-            believer.runsSinceMs = event.atMs;
+            leader.successor = 'nobody yet';
+            leader.ranMs = 0;
+            leader.runsSinceMs = event.atMs;
             return undefined;
           }
-          const ranMs = ranFor(believer, event.atMs);
-          return ranMs > beliefLimitMs
-            ? `${here} believed in ${believer.lease} for ${ranMs.toFixed(0)} ms of its own time after ${believer.successor} had taken it`
+          const ranMs = ranFor(leader, event.atMs);
+          return ranMs > stepDownLimitMs
+            ? `${here} believed in ${leader.lease} for ${ranMs.toFixed(0)} ms of its own time after ${leader.successor} had taken it`
             : undefined;
         }
         case 'process.exited':
@@ -145,7 +149,7 @@ export function deposedLeadersStop(): Checker {
           stop(`${event.machine}/${data.name}`);
           return undefined;
         case 'machine.off':
-          for (const place of [...believers.keys(), ...frozen]) {
+          for (const place of [...electedLeaders.keys(), ...frozen]) {
             if (!place.startsWith(`${data.name}/`)) continue;
             stop(place);
             frozen.delete(place);
@@ -154,20 +158,20 @@ export function deposedLeadersStop(): Checker {
         case 'process.frozen': {
           const place = `${event.machine}/${data.name}`;
           frozen.add(place);
-          const believer = believers.get(place);
-          if (believer?.runsSinceMs === undefined) return undefined;
-          believer.ranMs += event.atMs - believer.runsSinceMs;
-          believer.runsSinceMs = undefined;
+          const leader = electedLeaders.get(place);
+          if (leader?.runsSinceMs === undefined) return undefined;
+          leader.ranMs += event.atMs - leader.runsSinceMs;
+          leader.runsSinceMs = undefined;
           return undefined;
         }
         case 'process.thawed': {
           const place = `${event.machine}/${data.name}`;
           frozen.delete(place);
-          const believer = believers.get(place);
-          if (believer === undefined) return undefined;
+          const leader = electedLeaders.get(place);
+          if (leader === undefined) return undefined;
           // A thawed holder's deadline starts again from zero.
-          believer.ranMs = 0;
-          believer.runsSinceMs = event.atMs;
+          leader.ranMs = 0;
+          leader.runsSinceMs = event.atMs;
           return undefined;
         }
         default:

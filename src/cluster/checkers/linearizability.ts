@@ -67,10 +67,10 @@ interface Node {
 }
 
 /** The search's step limit. Correct histories take hundreds of steps; wrong ones with many lost responses would exhaust memory. */
-const mostSteps = 500_000;
+const maxSteps = 500_000;
 
 /**
- * Checks the history of one register that starts in state `initial`. The result is also not `ok` if the search exceeds `mostSteps`.
+ * Checks the history of one register that starts in state `initial`. The result is also not `ok` if the search exceeds `maxSteps`.
  * `explored` counts the steps taken. `stored` lists values that the store is known to have held; they affect only the search order.
  */
 export function checkLinearizable(
@@ -106,7 +106,7 @@ function search(history: readonly Operation[], initial: State): { readonly ok: b
   let mustReturn = history.filter((each) => each.returnedMs !== Infinity).length;
   let node = head.after;
   while (mustReturn > 0) {
-    if (++explored > mostSteps) return { ok: false, explored };
+    if (++explored > maxSteps) return { ok: false, explored };
     if (node !== undefined && node.match !== undefined) {
       const next = stepRegister(state, node.operation);
       if (next !== undefined) {

@@ -51,12 +51,12 @@ export class Votes implements Checker {
   }
 
   private started({ machine, process }: TraceEvent, id: string): string | undefined {
-    const promised = this.last.get(id);
+    const lastVote = this.last.get(id);
     const log = this.world?.view(machine, process, 'log') as LogView | undefined;
-    if (promised === undefined || log === undefined) return undefined;
-    if (log.term < promised.term) return `${machine} (${id}) begins in term ${log.term} and voted in term ${promised.term}`;
-    return log.term === promised.term && log.vote !== promised.vote
-      ? `${machine} (${id}) voted for ${promised.vote} in term ${log.term} and remembers ${log.vote || 'no vote'}`
+    if (lastVote === undefined || log === undefined) return undefined;
+    if (log.term < lastVote.term) return `${machine} (${id}) begins in term ${log.term} and voted in term ${lastVote.term}`;
+    return log.term === lastVote.term && log.vote !== lastVote.vote
+      ? `${machine} (${id}) voted for ${lastVote.vote} in term ${log.term} and remembers ${log.vote || 'no vote'}`
       : undefined;
   }
 }

@@ -2,7 +2,7 @@
 // with a certificate that a real client made.
 import { beforeAll, describe, expect, it } from 'vitest';
 import { foreignPairs } from '../../wire/testing/foreign-certificates.ts';
-import { ConformanceBench, type Json, type Thing } from '../testing/conformance-bench.ts';
+import { ConformanceBench, type Json, type TestObject } from '../testing/conformance-bench.ts';
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 const { rsa } = foreignPairs;
@@ -39,7 +39,7 @@ const registration = (version: string): Json => ({
 });
 
 let bench: ConformanceBench;
-const names = (list: unknown): string[] => (list as { readonly items: readonly Thing[] }).items.map(({ metadata }) => metadata.name);
+const names = (list: unknown): string[] => (list as { readonly items: readonly TestObject[] }).items.map(({ metadata }) => metadata.name);
 
 beforeAll(() => {
   bench = new ConformanceBench('default');

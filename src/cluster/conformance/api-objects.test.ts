@@ -512,9 +512,9 @@ describe('Events', () => {
 describe('sig-cli', () => {
   const httpd = 'registry.k8s.io/e2e-test-images/httpd:2.4.38-4';
   const k = (...words: string[]): string => {
-    const said = bench.kubectl('-n', 'cli', ...(words.length === 1 ? (words[0] as string).split(' ') : words));
-    expect(said.code, said.text).toBe(0);
-    return said.text;
+    const output = bench.kubectl('-n', 'cli', ...(words.length === 1 ? (words[0] as string).split(' ') : words));
+    expect(output.code, output.text).toBe(0);
+    return output.text;
   };
   /** Every line of wanted words must stand in one line of the text, in order. */
   const shows = (text: string, ...wanted: readonly (readonly string[])[]): void => {

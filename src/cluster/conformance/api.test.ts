@@ -658,14 +658,14 @@ describe('ResourceQuota', () => {
     'count/replicasets.apps': '5',
     'requests.example.com/dongle': '3',
   };
-  const used = (quota: string, of: readonly string[], is: readonly string[], patienceMs = 60_000): void =>
+  const used = (quota: string, of: readonly string[], is: readonly string[], timeoutMs = 60_000): void =>
     bench.until(
       () => {
         const { status } = ok('GET', quota);
         return of.map((each) => String(status?.used?.[each])).join();
       },
       is.join(),
-      patienceMs,
+      timeoutMs,
     );
   const pod = (name: string, resources: Json, spec: Json = {}): Json =>
     podOf(name, { pause: { image: 'registry.k8s.io/pause:3.10.1', resources } }, { terminationGracePeriodSeconds: 0, ...spec });

@@ -69,7 +69,7 @@ function volumeRows(): RunToEnd[] {
           },
           { ...more, volumes: [{ name: 'v', ...volume(source) }] },
         ),
-        says: says.map((said) => said.replace('FILE', `/etc/vol/${file}`)),
+        says: says.map((output) => output.replace('FILE', `/etc/vol/${file}`)),
       });
     };
     row('plain', 'should be consumable from pods in volume', {}, 'data-1', [

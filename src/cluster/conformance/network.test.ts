@@ -21,8 +21,8 @@ for (const preset of ['default', 'conformance'] as const) {
         '-c',
         `curl -g -q -s 'http://${address(from)}:9080/dial?request=${request}&protocol=${protocol}&host=${host}&port=${port}&tries=${tries}'`,
       ).text;
-      const said = JSON.parse(text) as { readonly responses?: readonly string[]; readonly errors?: readonly string[] };
-      return [...new Set([...(said.responses ?? []), ...(said.errors ?? []).map(() => 'error')])].sort().join(' ');
+      const output = JSON.parse(text) as { readonly responses?: readonly string[]; readonly errors?: readonly string[] };
+      return [...new Set([...(output.responses ?? []), ...(output.errors ?? []).map(() => 'error')])].sort().join(' ');
     };
 
     beforeAll(() => {

@@ -2,7 +2,7 @@
 // scheduling, storage.
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Seen } from '../testing/api-test-client.ts';
-import { busybox, ConformanceBench, type Json, type Thing } from '../testing/conformance-bench.ts';
+import { busybox, ConformanceBench, type Json, type TestObject } from '../testing/conformance-bench.ts';
 
 interface Row {
   readonly test: string;
@@ -256,8 +256,8 @@ const rows: readonly Row[] = [
 
 describe('objects', () => {
   let bench: ConformanceBench;
-  const get = (path: string): Thing => bench.done('GET', path);
-  const items = (path: string): readonly Thing[] => (get(path) as unknown as { readonly items: readonly Thing[] }).items;
+  const get = (path: string): TestObject => bench.done('GET', path);
+  const items = (path: string): readonly TestObject[] => (get(path) as unknown as { readonly items: readonly TestObject[] }).items;
   const gone = (path: string): void => bench.until(() => String(bench.ask('GET', path).status), '404', 30_000);
   beforeAll(() => {
     bench = new ConformanceBench('conformance');
@@ -292,7 +292,7 @@ describe('objects', () => {
     expect(names(`${path}?${selector}`)).toEqual([one, two, three].sort());
     if (row.namespaced !== false) expect(names(`/${api}/${resource}?${selector}`)).toEqual([one, two, three].sort());
 
-    const annotated = (said: Thing): unknown => said.metadata.annotations?.['how'];
+    const annotated = (output: TestObject): unknown => output.metadata.annotations?.['how'];
     for (const patch of ['merge', 'strategic-merge'] as const)
       expect(
         annotated(bench.done('PATCH', `${path}/${one}?fieldValidation=Strict`, { metadata: { annotations: { how: patch } } }, patch)),
@@ -310,12 +310,12 @@ describe('objects', () => {
         ),
       ),
     ).toBe('apply');
-    const update = (sub: string, change: (now: Thing) => object): Thing => {
+    const update = (sub: string, change: (now: TestObject) => object): TestObject => {
       for (;;) {
-        const { status: code, body: said } = bench.ask('PUT', `${path}/${one}${sub}`, change(get(`${path}/${one}${sub}`)));
+        const { status: code, body: output } = bench.ask('PUT', `${path}/${one}${sub}`, change(get(`${path}/${one}${sub}`)));
         if (code === 409) continue;
-        expect(code, JSON.stringify(said)).toBe(200);
-        return said as Thing;
+        expect(code, JSON.stringify(output)).toBe(200);
+        return output as TestObject;
       }
     };
     expect(

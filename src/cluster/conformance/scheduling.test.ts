@@ -1,7 +1,7 @@
 // The essence of sig-scheduling's conformance tests, and of sig-node's about taints, RuntimeClasses and pods that change: where pods go,
 // what they give way to, what a later change makes of them.
 import { beforeAll, describe, expect, it } from 'vitest';
-import { agnhost, busybox, ConformanceBench, type Json, podOf, type Thing } from '../testing/conformance-bench.ts';
+import { agnhost, busybox, ConformanceBench, type Json, podOf, type TestObject } from '../testing/conformance-bench.ts';
 
 const core = '/api/v1/namespaces/default';
 const apps = '/apis/apps/v1/namespaces/default';
@@ -17,13 +17,13 @@ interface Condition {
 describe('scheduling', () => {
   let bench: ConformanceBench;
   let nodes: readonly string[];
-  const get = (path: string): Thing => bench.done('GET', path);
-  const items = (path: string): readonly Thing[] => (get(path) as unknown as { readonly items: readonly Thing[] }).items;
+  const get = (path: string): TestObject => bench.done('GET', path);
+  const items = (path: string): readonly TestObject[] => (get(path) as unknown as { readonly items: readonly TestObject[] }).items;
   const status = (pod: string): string => {
     const { status: code, body } = bench.ask('GET', `${core}/pods/${pod}`);
     if (code === 404) return 'gone';
-    if ((body as Thing).metadata.deletionTimestamp !== undefined) return 'leaving';
-    return String((body as Thing).status['phase']);
+    if ((body as TestObject).metadata.deletionTimestamp !== undefined) return 'leaving';
+    return String((body as TestObject).status['phase']);
   };
   const condition = (pod: string, type: string): string => {
     const found = ((get(`${core}/pods/${pod}`).status['conditions'] ?? []) as readonly Condition[]).find((each) => each.type === type);
@@ -260,7 +260,7 @@ describe('scheduling', () => {
     }
     const path = '/api/v1/namespaces/limited/limitranges';
     const make = (name: string, resources: Json): Json => pausePod(name, {}, resources);
-    const resourcesOf = (pod: Thing): unknown => (pod.spec['containers'] as readonly { readonly resources: unknown }[])[0]?.resources;
+    const resourcesOf = (pod: TestObject): unknown => (pod.spec['containers'] as readonly { readonly resources: unknown }[])[0]?.resources;
     const pods = '/api/v1/namespaces/limited/pods';
     bench.sleep(1000);
     expect(resourcesOf(bench.done('POST', pods, make('none', {})))).toEqual({
@@ -336,7 +336,7 @@ describe('scheduling', () => {
       metadata: { ...now.metadata, labels: { ...now.metadata.labels, [name]: 'updated' } },
     });
     expect(now.metadata.labels?.[name]).toBe('updated');
-    const statusOf = (patch: Json): Thing => bench.done('PATCH', `/api/v1/nodes/${name}/status`, patch, 'strategic-merge');
+    const statusOf = (patch: Json): TestObject => bench.done('PATCH', `/api/v1/nodes/${name}/status`, patch, 'strategic-merge');
     expect(
       (
         statusOf({ status: { conditions: [{ type: 'E2E', status: 'True', message: 'Set from e2e test' }] } }).status[
@@ -401,7 +401,7 @@ describe('scheduling', () => {
     expect(bench.done('POST', `${core}/pods`, make('generation')).metadata.generation).toBe(1);
     bench.phase('generation', 'Running');
     const path = `${core}/pods/generation`;
-    const update = (change: (pod: Thing) => object): number | undefined => {
+    const update = (change: (pod: TestObject) => object): number | undefined => {
       for (;;) {
         const { status: code, body } = bench.ask('PUT', path, change(get(path)));
         if (code === 409) continue;
@@ -409,7 +409,7 @@ describe('scheduling', () => {
         return get(path).metadata.generation;
       }
     };
-    const spec = (more: (spec: Json) => Json) => (pod: Thing) => ({ ...pod, spec: { ...pod.spec, ...more(pod.spec) } });
+    const spec = (more: (spec: Json) => Json) => (pod: TestObject) => ({ ...pod, spec: { ...pod.spec, ...more(pod.spec) } });
     const image = (list: string, to: string) =>
       spec((now) => ({ [list]: [{ ...((now[list] as readonly Json[])[0] as Json), image: to }] }));
     const seen = [

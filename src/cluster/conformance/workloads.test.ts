@@ -1,6 +1,6 @@
 // The essence of sig-apps' conformance tests whose objects are watched and changed by hand while their controllers work on them.
 import { beforeAll, describe, expect, it } from 'vitest';
-import { agnhost, busybox, ConformanceBench, type Json, type Thing } from '../testing/conformance-bench.ts';
+import { agnhost, busybox, ConformanceBench, type Json, type TestObject } from '../testing/conformance-bench.ts';
 
 const httpd = 'registry.k8s.io/e2e-test-images/httpd:2.4.38-4';
 const apps = '/apis/apps/v1/namespaces/default';
@@ -27,7 +27,7 @@ const set = (kind: string, name: string, labels: Json, spec: Json, image = httpd
   metadata: { name, labels },
   spec: { selector: { matchLabels: labels }, template: template(labels, image), ...spec },
 });
-const conditionsOf = (object: Thing): readonly Condition[] => (object.status['conditions'] ?? []) as readonly Condition[];
+const conditionsOf = (object: TestObject): readonly Condition[] => (object.status['conditions'] ?? []) as readonly Condition[];
 const sorted = (value: unknown): unknown => {
   if (Array.isArray(value)) return value.map(sorted);
   if (value !== null && typeof value === 'object')
@@ -41,9 +41,10 @@ const sorted = (value: unknown): unknown => {
 
 describe('workloads', () => {
   let bench: ConformanceBench;
-  const get = (path: string): Thing => bench.done('GET', path);
-  const items = (path: string): readonly Thing[] => (bench.done('GET', path) as unknown as { readonly items: readonly Thing[] }).items;
-  const pods = (selector: string): readonly Thing[] => items(`${core}/pods?labelSelector=${selector}`);
+  const get = (path: string): TestObject => bench.done('GET', path);
+  const items = (path: string): readonly TestObject[] =>
+    (bench.done('GET', path) as unknown as { readonly items: readonly TestObject[] }).items;
+  const pods = (selector: string): readonly TestObject[] => items(`${core}/pods?labelSelector=${selector}`);
   const running = (selector: string): number =>
     pods(selector).filter(({ metadata, status }) => metadata.deletionTimestamp === undefined && status['phase'] === 'Running').length;
   const field =
@@ -109,7 +110,7 @@ describe('workloads', () => {
       );
       complete('recreate');
       for (const { object } of seen) {
-        const { updatedReplicas = 0, replicas = 0 } = (object as Thing).status as { updatedReplicas?: number; replicas?: number };
+        const { updatedReplicas = 0, replicas = 0 } = (object as TestObject).status as { updatedReplicas?: number; replicas?: number };
         expect(updatedReplicas === 0 || updatedReplicas === replicas).toBe(true);
       }
     });
@@ -141,7 +142,7 @@ describe('workloads', () => {
       expect(
         created
           .filter(({ type }) => type === 'ADDED')
-          .map(({ object }) => ((object as Thing).spec['containers'] as readonly { readonly image: string }[])[0]?.image),
+          .map(({ object }) => ((object as TestObject).spec['containers'] as readonly { readonly image: string }[])[0]?.image),
       ).toEqual([agnhost]);
       bench.until(field(`${apps}/deployments/rollover`, 'updatedReplicas'), '1');
       expect(revision('rollover')).toBe('1');
@@ -286,7 +287,7 @@ describe('workloads', () => {
       expect(conditionsOf(get(path)).find(({ type }) => type === 'StatusUpdate')).toMatchObject({ status: 'True', reason: 'E2E' });
       bench.done('PATCH', `${path}/status`, { status: { conditions: [{ type: 'StatusPatched', status: 'True' }] } }, 'merge');
       bench.sleep(3000);
-      const types = seen.flatMap(({ object }) => conditionsOf(object as Thing).map(({ type }) => type));
+      const types = seen.flatMap(({ object }) => conditionsOf(object as TestObject).map(({ type }) => type));
       expect(types).toEqual(expect.arrayContaining(['StatusUpdate', 'StatusPatched']));
       bench.done('DELETE', `${apps}/${resource}?labelSelector=e2e%3Dtesting-${resource}`);
       gone(path);
@@ -404,7 +405,7 @@ describe('workloads', () => {
       items('/api/v1/nodes')
         .filter(({ spec }) => ((spec['taints'] ?? []) as readonly Json[]).length === 0)
         .map(({ metadata }) => metadata.name);
-    const daemons = (name: string): readonly Thing[] =>
+    const daemons = (name: string): readonly TestObject[] =>
       pods(`daemonset-name=${name}`).filter(({ metadata }) => metadata.deletionTimestamp === undefined);
     const onNodes = (name: string): string =>
       daemons(name)
@@ -413,14 +414,14 @@ describe('workloads', () => {
         .sort()
         .join();
     const everywhere = (name: string): void => bench.until(() => onNodes(name), [...nodes()].sort().join());
-    const revisions = (name: string): readonly Thing[] => items(`${apps}/controllerrevisions?labelSelector=daemonset-name%3D${name}`);
+    const revisions = (name: string): readonly TestObject[] => items(`${apps}/controllerrevisions?labelSelector=daemonset-name%3D${name}`);
     /** The one whose data are, byte for byte, what the DaemonSet's template would be written as by Go. */
-    const current = (name: string): Thing => {
+    const current = (name: string): TestObject => {
       const { spec } = get(`${apps}/daemonsets/${name}`);
       const wanted = JSON.stringify(sorted({ spec: { template: { ...(spec['template'] as Json), $patch: 'replace' } } }));
       const found = revisions(name).filter(({ data }) => JSON.stringify(data) === wanted);
       expect(found).toHaveLength(1);
-      return found[0] as Thing;
+      return found[0] as TestObject;
     };
     const make = (name: string, more: Json = {}): void => {
       bench.done('POST', `${apps}/daemonsets`, set('DaemonSet', name, { 'daemonset-name': name }, more));
@@ -434,7 +435,7 @@ describe('workloads', () => {
       everywhere('simple');
       bench.done('DELETE', `${core}/pods/${daemons('simple')[0]?.metadata.name ?? ''}`);
       everywhere('simple');
-      const failed = daemons('simple')[0] as Thing;
+      const failed = daemons('simple')[0] as TestObject;
       bench.done('PUT', `${core}/pods/${failed.metadata.name}/status`, {
         ...failed,
         metadata: { ...failed.metadata, resourceVersion: '' },
@@ -503,7 +504,7 @@ describe('workloads', () => {
     it('the lifecycle of a ControllerRevision', () => {
       make('history');
       everywhere('history');
-      const initial = revisions('history')[0] as Thing;
+      const initial = revisions('history')[0] as TestObject;
       expect(initial.metadata.ownerReferences?.[0]?.kind).toBe('DaemonSet');
       expect(
         bench.done('PATCH', `${apps}/controllerrevisions/${initial.metadata.name}`, {
@@ -526,7 +527,7 @@ describe('workloads', () => {
       bench.sleep(5000);
       const left = revisions('history');
       expect(left.map((each) => each.metadata.name)).toEqual(['history-second']);
-      const second = left[0] as Thing;
+      const second = left[0] as TestObject;
       bench.done('PUT', `${apps}/controllerrevisions/history-second`, {
         ...second,
         metadata: { ...second.metadata, labels: { ...second.metadata.labels, updated: 'updated' } },
@@ -687,8 +688,8 @@ describe('workloads', () => {
         },
       ),
     );
-    const said = (): string => (running('app=keeper') === 1 ? bench.exec('keeper-0', 'cat', '/data/log').text : '');
-    bench.until(said, 'again\n');
+    const output = (): string => (running('app=keeper') === 1 ? bench.exec('keeper-0', 'cat', '/data/log').text : '');
+    bench.until(output, 'again\n');
     bench.done('DELETE', `${core}/persistentvolumeclaims/data-keeper-0`);
     bench.sleep(2000);
     expect(get(`${core}/persistentvolumeclaims/data-keeper-0`).status['phase']).toBe('Bound');
@@ -768,7 +769,7 @@ describe('workloads', () => {
     it('adopts orphans and releases pods; is deleted with its pods; carries names and indexes', () => {
       bench.done('POST', `${batch}/jobs`, job('adopt', { parallelism: 2, completions: 2 }, pause));
       bench.until(() => String(running('job=adopt')), '2');
-      const pod = pods('job=adopt')[0] as Thing;
+      const pod = pods('job=adopt')[0] as TestObject;
       const owner = (): string => (get(`${core}/pods/${pod.metadata.name}`).metadata.ownerReferences ?? []).map((each) => each.name).join();
       // Nothing goes on that would make the Job look at its pods for another reason.
       bench.sleep(5000);

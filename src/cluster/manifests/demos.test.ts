@@ -1,13 +1,13 @@
 // The demonstrations that people begin with, as published: they come up whole, and do what they are for.
 import { expect, it } from 'vitest';
 import { sh } from '../testing/commands.ts';
-import { applyPublished, describeManifests, expectWhole, startCluster } from '../testing/published-manifests.ts';
+import { applyPublished, describeManifests, expectAllReady, startCluster } from '../testing/published-manifests.ts';
 
 describeManifests('published demonstrations', () => {
   it('voting app: votes go through Redis and the worker to the database', () => {
     const world = startCluster();
     applyPublished(world, 'voting-app');
-    expectWhole(world, 'default', 5);
+    expectAllReady(world, 'default', 5);
     sh(world, 'laptop', 'for vote in a b a; do curl -s -d vote=$vote http://192.168.1.101:31000/ >/dev/null; done; sleep 3');
     expect(sh(world, 'laptop', 'curl -s http://192.168.1.102:31001/')).toContain('<div>Cats 2</div>\n<div>Dogs 1</div>\n');
     expect(sh(world, 'laptop', 'kubectl exec deploy/db -- psql -U postgres -c "select count(*) from votes"')).toBe(
@@ -17,7 +17,7 @@ describeManifests('published demonstrations', () => {
 
     // The guestbook: the followers return the data written to the leader.
     applyPublished(world, 'guestbook');
-    expectWhole(world, 'default', 6);
+    expectAllReady(world, 'default', 6);
     const ask = (query: string): string =>
       sh(
         world,
@@ -33,7 +33,7 @@ describeManifests('published demonstrations', () => {
     const world = startCluster();
     sh(world, 'laptop', 'kubectl create secret generic mysql-pass --from-literal=password=any');
     applyPublished(world, 'wordpress');
-    expectWhole(world, 'default', 2);
+    expectAllReady(world, 'default', 2);
     const visit = (): string =>
       sh(world, 'laptop', 'curl -si http://192.168.1.101:$(kubectl get svc wordpress -o jsonpath={.spec.ports[0].nodePort})/ | head -n 4');
     expect(visit()).toContain('302 Found');

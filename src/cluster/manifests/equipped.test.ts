@@ -1,7 +1,7 @@
 // Manifests that need volumes on demand or kubelets with signed certificates, in a cluster as `npm run serve` makes it.
 import { expect, it } from 'vitest';
 import { sh } from '../testing/commands.ts';
-import { applyPublished, describeManifests, expectWhole, startCluster } from '../testing/published-manifests.ts';
+import { applyPublished, describeManifests, expectAllReady, startCluster } from '../testing/published-manifests.ts';
 
 describeManifests('published manifests for an equipped cluster', () => {
   it('ZooKeeper, podinfo and metrics-server come up whole', () => {
@@ -9,9 +9,9 @@ describeManifests('published manifests for an equipped cluster', () => {
     applyPublished(world, 'metrics-server');
     applyPublished(world, 'zookeeper');
     applyPublished(world, 'podinfo');
-    expectWhole(world, 'default', 3, 240_000);
-    expectWhole(world, 'dev', 7, 240_000);
-    expectWhole(world, 'kube-system', 10);
+    expectAllReady(world, 'default', 3, 240_000);
+    expectAllReady(world, 'dev', 7, 240_000);
+    expectAllReady(world, 'kube-system', 10);
     expect(sh(world, 'laptop', 'kubectl get pvc --no-headers').match(/ Bound /g)).toHaveLength(3);
     expect(sh(world, 'laptop', 'kubectl top nodes --no-headers').trim().split('\n')).toHaveLength(4);
     sh(world, 'laptop', 'kubectl exec zk-0 -- zkCli.sh create /hello world');

@@ -1,7 +1,7 @@
 // Network add-ons: MetalLB, ingress-nginx, flannel.
 import { expect, it } from 'vitest';
 import { sh } from '../testing/commands.ts';
-import { applyPublished, describeManifests, expectWhole, startCluster } from '../testing/published-manifests.ts';
+import { applyPublished, describeManifests, expectAllReady, startCluster } from '../testing/published-manifests.ts';
 
 const pool = `apiVersion: metallb.io/v1beta1
 kind: IPAddressPool
@@ -18,11 +18,11 @@ describeManifests('published networks', () => {
     const world = startCluster();
     applyPublished(world, 'metallb');
     applyPublished(world, 'flannel');
-    expectWhole(world, 'metallb-system', 5);
-    expectWhole(world, 'kube-flannel', 4);
+    expectAllReady(world, 'metallb-system', 5);
+    expectAllReady(world, 'kube-flannel', 4);
     sh(world, 'laptop', `kubectl apply -f - <<'EOF'\n${pool}EOF\n`);
     applyPublished(world, 'ingress-nginx');
-    expectWhole(world, 'ingress-nginx', 1);
+    expectAllReady(world, 'ingress-nginx', 1);
     const line = 'kubectl create deployment web --image=gcr.io/google-samples/hello-app:1.0 && kubectl expose deployment web --port=8080';
     sh(world, 'laptop', `${line} && kubectl create ingress web --class=nginx --rule="hello.example/*=web:8080" && sleep 20`);
     expect(sh(world, 'laptop', 'kubectl get ingress web -o jsonpath={.status.loadBalancer.ingress[0].ip}')).toBe('192.168.1.240');

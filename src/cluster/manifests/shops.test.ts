@@ -1,16 +1,16 @@
 // Two microservice shops with unknown images, which stand-ins replace.
 import { expect, it } from 'vitest';
 import { sh, run, words } from '../testing/commands.ts';
-import { applyPublished, describeManifests, expectWhole, startCluster } from '../testing/published-manifests.ts';
+import { applyPublished, describeManifests, expectAllReady, startCluster } from '../testing/published-manifests.ts';
 
 describeManifests('published shops', () => {
   it('sock shop and online boutique come up whole', () => {
     const world = startCluster();
     applyPublished(world, 'sock-shop');
     applyPublished(world, 'online-boutique');
-    expectWhole(world, 'default', 12);
+    expectAllReady(world, 'default', 12);
     // Some of its probes wait for five minutes.
-    expectWhole(world, 'sock-shop', 14, 420_000);
+    expectAllReady(world, 'sock-shop', 14, 420_000);
     expect(sh(world, 'laptop', 'kubectl logs deploy/adservice')).toMatch(
       /^stand-in: nobody knows \S+adservice:v0.10.6 here, .* it listens on 9555\n/,
     );

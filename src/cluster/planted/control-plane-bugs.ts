@@ -83,7 +83,7 @@ const neverGivesUp: Elect = function* (host, client, options) {
 
 /** A candidate takes the lease even while another process holds it. */
 const stealsTheLease: Elect = function (host, client, options) {
-  const careless = Object.assign(Object.create(client) as ApiClient, {
+  const buggyClient = Object.assign(Object.create(client) as ApiClient, {
     *get(...args: Parameters<ApiClient['get']>) {
       const object = (yield* client.get(...args)) as { readonly spec?: object };
       return object.spec !== undefined && 'holderIdentity' in object.spec
@@ -91,7 +91,7 @@ const stealsTheLease: Elect = function (host, client, options) {
         : object;
     },
   });
-  return runLeaderElection(host, careless, options);
+  return runLeaderElection(host, buggyClient, options);
 };
 
 export const leadersNeverGiveUp: readonly Program[] = [createKubeControllerManager(neverGivesUp), createKubeScheduler(neverGivesUp)];

@@ -40,16 +40,16 @@ export const skipsTheLogCheck: Program = createEtcd((server) => {
 export const readsWithoutAQuorum: Program = createEtcd((server) => {
   const { node } = server;
   const raft = raftOf(server);
-  const isSure = (): boolean => raft.role === 'leader' && raft.hasCommittedInTerm;
+  const canServeReads = (): boolean => raft.role === 'leader' && raft.hasCommittedInTerm;
   const ask = node.readIndex.bind(node);
   node.readIndex = (context) => {
-    if (!isSure()) return ask(context);
+    if (!canServeReads()) return ask(context);
     raft.readStates.push({ index: raft.log.committed, context });
     return true;
   };
   const step = node.step.bind(node);
   node.step = (m) => {
-    if (m.type !== 'MsgReadIndex' || !isSure()) return step(m);
+    if (m.type !== 'MsgReadIndex' || !canServeReads()) return step(m);
     raft.send(
       message('MsgReadIndexResp', m.from, { index: raft.log.committed, ...(m.context === undefined ? {} : { context: m.context }) }),
     );
@@ -146,11 +146,11 @@ export const reusesItsId: Program = {
       if (!mayAsk) throw new NetworkError('ECONNREFUSED', `dial tcp ${address}: connect: connection refused`);
       return yield* network.dial(address, options);
     };
-    const deaf = Object.assign(Object.create(network) as Network, { dial });
+    const buggyNetwork = Object.assign(Object.create(network) as Network, { dial });
     const program = createEtcd(() => {
       mayAsk = true;
     });
-    return program.main(Object.defineProperties(Object.create(host) as Host, { network: { value: deaf } }), args);
+    return program.main(Object.defineProperties(Object.create(host) as Host, { network: { value: buggyNetwork } }), args);
   },
 };
 

@@ -16,7 +16,7 @@ export interface Answer {
   readonly body: Body;
 }
 
-export interface Ask {
+export interface TestRequestOptions {
   readonly body?: unknown;
   readonly headers?: Readonly<Record<string, string>>;
 }
@@ -27,7 +27,7 @@ export interface Seen {
 }
 
 /** An open watch and its events so far. */
-export interface Watching {
+export interface OpenWatch {
   readonly events: readonly Seen[];
   /** `ADDED a`, `MODIFIED a` */
   said(): readonly string[];
@@ -67,7 +67,7 @@ export class ApiTestClient {
     return result.value;
   }
 
-  ask(world: World, method: string, path: string, { body, headers }: Ask = {}): Answer {
+  ask(world: World, method: string, path: string, { body, headers }: TestRequestOptions = {}): Answer {
     return this.run(world, function* (client) {
       try {
         const options = definedFields({ body, headers });
@@ -81,7 +81,7 @@ export class ApiTestClient {
   }
 
   /** Opens a watch of that path (with its query) and goes on listening; returns once it is open. */
-  watch(world: World, path: string, headers?: Readonly<Record<string, string>>): Watching {
+  watch(world: World, path: string, headers?: Readonly<Record<string, string>>): OpenWatch {
     const events: Seen[] = [];
     let stream: ApiStream | undefined;
     let ended = false;

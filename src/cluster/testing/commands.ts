@@ -10,7 +10,7 @@ export interface Outcome {
 }
 
 /** Runs a program on a machine to its end. */
-export function run(world: World, machine: string, program: string, args: readonly string[], patienceMs = 120_000): Outcome {
+export function run(world: World, machine: string, program: string, args: readonly string[], timeoutMs = 120_000): Outcome {
   let text = '';
   let stdout = '';
   const onOutput = (stream: 'stdout' | 'stderr', part: string): void => {
@@ -18,15 +18,15 @@ export function run(world: World, machine: string, program: string, args: readon
     if (stream === 'stdout') stdout += part;
   };
   const process = world.spawn(machine, { program, args, privileged: true, onOutput });
-  world.run(world.nowMs + patienceMs, () => process.exit !== undefined);
+  world.run(world.nowMs + timeoutMs, () => process.exit !== undefined);
   return { code: process.exit?.code, text, stdout };
 }
 
 export const words = (line: string): string[] => line.trim().split(/\s+/);
 
 /** A command line that must succeed, in the machine's shell; returns its output. */
-export function sh(world: World, machine: string, script: string, patienceMs = 900_000): string {
-  const { code, text } = run(world, machine, 'bash', ['-c', script], patienceMs);
+export function sh(world: World, machine: string, script: string, timeoutMs = 900_000): string {
+  const { code, text } = run(world, machine, 'bash', ['-c', script], timeoutMs);
   expect(code, `${machine}# ${script}\n${text}`).toBe(0);
   return text;
 }

@@ -5,7 +5,7 @@ import { definedFields } from '../../api/meta/defined-fields.ts';
 import type { World } from '../../kernel/world.ts';
 import type { PresetName } from '../presets/presets.ts';
 import { createCluster } from '../create-cluster.ts';
-import { type Answer, ApiTestClient, type Ask, type Body, type Watching } from './api-test-client.ts';
+import { type Answer, ApiTestClient, type TestRequestOptions, type Body, type OpenWatch } from './api-test-client.ts';
 
 export const agnhost = 'registry.k8s.io/e2e-test-images/agnhost:2.59';
 export const busybox = 'registry.k8s.io/e2e-test-images/busybox:1.37.0-9';
@@ -17,7 +17,7 @@ const patchAs = (kind: PatchKind): Readonly<Record<string, string>> => ({
 });
 
 /** An object of the API, as loosely as a test looks at it. */
-export interface Thing {
+export interface TestObject {
   readonly metadata: {
     readonly name: string;
     readonly namespace?: string;
@@ -40,7 +40,7 @@ export interface Thing {
   readonly [field: string]: unknown;
 }
 
-export interface Said {
+export interface CommandResult {
   readonly code: number | undefined;
   readonly text: string;
 }
@@ -52,14 +52,14 @@ export type ContainerSpec = Json & { readonly image?: string; readonly args?: re
 
 export class ConformanceBench {
   readonly world: World;
-  readonly #asker = new ApiTestClient();
+  readonly #apiClient = new ApiTestClient();
   #files = 0;
 
   constructor(preset: PresetName = 'default', bootMs = 60_000) {
     this.world = createCluster(preset, {
       seed: 7,
       epochMs: Date.parse('2027-03-01T00:00:00Z'),
-      extraPrograms: [this.#asker.program],
+      extraPrograms: [this.#apiClient.program],
     }).world;
     this.world.run(bootMs);
   }
@@ -68,28 +68,34 @@ export class ConformanceBench {
    * One request to the API server as administrator; a refusal is an answer, too. A patch is a strategic merge unless the headers say
    * otherwise.
    */
-  ask(method: string, path: string, body?: unknown, headers?: Ask['headers']): Answer {
+  ask(method: string, path: string, body?: unknown, headers?: TestRequestOptions['headers']): Answer {
     const wanted = headers ?? (method === 'PATCH' ? patchAs('strategic-merge') : undefined);
-    return this.#asker.ask(this.world, method, path, definedFields({ body, headers: wanted }));
+    return this.#apiClient.ask(this.world, method, path, definedFields({ body, headers: wanted }));
   }
 
   /** The body of an answer that is as it should be. */
-  ok(method: string, path: string, body?: unknown, headers?: Ask['headers'], status: number = method === 'POST' ? 201 : 200): Body {
+  ok(
+    method: string,
+    path: string,
+    body?: unknown,
+    headers?: TestRequestOptions['headers'],
+    status: number = method === 'POST' ? 201 : 200,
+  ): Body {
     const answer = this.ask(method, path, body, headers);
     expect(answer.status, `${method} ${path}: ${JSON.stringify(answer.body)}`).toBe(status);
     return answer.body;
   }
 
   /** The object of an answer that is as it should be. */
-  done(method: string, path: string, body?: unknown, patch?: PatchKind): Thing {
-    return this.ok(method, path, body, patch === undefined ? undefined : patchAs(patch)) as Thing;
+  done(method: string, path: string, body?: unknown, patch?: PatchKind): TestObject {
+    return this.ok(method, path, body, patch === undefined ? undefined : patchAs(patch)) as TestObject;
   }
 
   /** `403: pods "a" is forbidden: ...` */
-  refused(method: string, path: string, body?: unknown, headers?: Ask['headers']): string {
-    const { status, body: said } = this.ask(method, path, body, headers);
-    expect(status, JSON.stringify(said)).toBeGreaterThanOrEqual(400);
-    return `${status}: ${String(said.message)}`;
+  refused(method: string, path: string, body?: unknown, headers?: TestRequestOptions['headers']): string {
+    const { status, body: result } = this.ask(method, path, body, headers);
+    expect(status, JSON.stringify(result)).toBeGreaterThanOrEqual(400);
+    return `${status}: ${String(result.message)}`;
   }
 
   /** Makes a namespace, waits for its service account, and returns its path. */
@@ -100,8 +106,8 @@ export class ConformanceBench {
     return path;
   }
 
-  watch(path: string, headers?: Ask['headers']): Watching {
-    return this.#asker.watch(this.world, path, headers);
+  watch(path: string, headers?: TestRequestOptions['headers']): OpenWatch {
+    return this.#apiClient.watch(this.world, path, headers);
   }
 
   /** Compacts etcd up to this revision, as an API server does every five minutes. For the preset `conformance`. */
@@ -127,7 +133,7 @@ export class ConformanceBench {
   }
 
   /** One argument is split at spaces. */
-  kubectl(...words: string[]): Said {
+  kubectl(...words: string[]): CommandResult {
     const args = words.length === 1 ? (words[0] as string).split(' ') : words;
     let text = '';
     const process = this.world.spawn('laptop', { program: 'kubectl', args, onOutput: (_, part) => (text += part) });
@@ -142,14 +148,14 @@ export class ConformanceBench {
   }
 
   create(...objects: readonly Json[]): void {
-    const said = this.kubectl(`create -f ${this.file({ apiVersion: 'v1', kind: 'List', items: objects })}`);
-    expect(said.code, said.text).toBe(0);
+    const result = this.kubectl(`create -f ${this.file({ apiVersion: 'v1', kind: 'List', items: objects })}`);
+    expect(result.code, result.text).toBe(0);
   }
 
   get<T = Json>(what: string): T {
-    const said = this.kubectl(`get ${what} -o json`);
-    expect(said.code, said.text).toBe(0);
-    return JSON.parse(said.text) as T;
+    const result = this.kubectl(`get ${what} -o json`);
+    expect(result.code, result.text).toBe(0);
+    return JSON.parse(result.text) as T;
   }
 
   value(what: string, path: string): string {
@@ -157,20 +163,20 @@ export class ConformanceBench {
   }
 
   /** Lets time pass until `is` holds; fails with what it last saw. */
-  until(see: () => string, is: RegExp | string, patienceMs = 180_000): void {
-    const end = this.world.nowMs + patienceMs;
+  until(see: () => string, expected: RegExp | string, timeoutMs = 180_000): void {
+    const end = this.world.nowMs + timeoutMs;
     let seen = see();
-    const fits = (): boolean => (typeof is === 'string' ? seen === is : is.test(seen));
+    const fits = (): boolean => (typeof expected === 'string' ? seen === expected : expected.test(seen));
     while (!fits() && this.world.nowMs < end) {
       this.world.run(this.world.nowMs + 1000);
       seen = see();
     }
-    if (typeof is === 'string') expect(seen).toBe(is);
-    else expect(seen).toMatch(is);
+    if (typeof expected === 'string') expect(seen).toBe(expected);
+    else expect(seen).toMatch(expected);
   }
 
-  phase(pod: string, phase: RegExp | string, patienceMs?: number): void {
-    this.until(() => this.value(`pod ${pod}`, '.status.phase'), phase, patienceMs);
+  phase(pod: string, phase: RegExp | string, timeoutMs?: number): void {
+    this.until(() => this.value(`pod ${pod}`, '.status.phase'), phase, timeoutMs);
   }
 
   ready(pod: string): void {
@@ -181,7 +187,7 @@ export class ConformanceBench {
     return this.kubectl('logs', pod, ...more).text;
   }
 
-  exec(pod: string, ...command: string[]): Said {
+  exec(pod: string, ...command: string[]): CommandResult {
     return this.kubectl('exec', pod, '--', ...command);
   }
 }
@@ -223,8 +229,8 @@ export function checkEnd(bench: ConformanceBench, row: RunToEnd): void {
   bench.phase(pod, /Succeeded|Failed/);
   const text = bench.logs(pod, '--all-containers');
   expect({ phase: bench.value(`pod ${pod}`, '.status.phase'), text }, row.test).toMatchObject({ phase: row.phase ?? 'Succeeded' });
-  for (const said of row.says) {
-    if (typeof said === 'string') expect(text, row.test).toContain(said);
-    else expect(text, row.test).toMatch(said);
+  for (const result of row.says) {
+    if (typeof result === 'string') expect(text, row.test).toContain(result);
+    else expect(text, row.test).toMatch(result);
   }
 }

@@ -8,11 +8,11 @@ import { type ClusterOptions, createCluster } from '../create-cluster.ts';
 import { run, sh } from './commands.ts';
 
 const folder = fileURLToPath(new URL('../../../../shared/manifests/', import.meta.url));
-const isThere = existsSync(folder);
+const hasManifests = existsSync(folder);
 
 /** As `describe`; skipped, and saying why, without the manifests. */
 export function describeManifests(name: string, tests: () => void): void {
-  describe.skipIf(!isThere)(isThere ? name : `${name}: skipped, for ../shared/manifests is not there`, tests);
+  describe.skipIf(!hasManifests)(hasManifests ? name : `${name}: skipped, for ../shared/manifests is not there`, tests);
 }
 
 export function startCluster(options: Partial<ClusterOptions> = {}): World {
@@ -39,7 +39,7 @@ function podsOf(world: World, namespace: string): readonly PodRow[] {
 }
 
 /** Waits until every pod of the namespace is ready or has completed; fails with those that are not. */
-export function expectWhole(world: World, namespace: string, count: number, withinMs = 120_000): void {
+export function expectAllReady(world: World, namespace: string, count: number, withinMs = 120_000): void {
   const isUp = ({ ready, status }: PodRow): boolean => status === 'Completed' || (status === 'Running' && /^(\d+)\/\1$/.test(ready));
   const endMs = world.nowMs + withinMs;
   let pods = podsOf(world, namespace);

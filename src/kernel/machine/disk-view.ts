@@ -49,7 +49,7 @@ export class DiskView implements Disk {
   }
 
   /** The machine's path as this process sees it; undefined when it cannot. */
-  private unplace(path: string): string | undefined {
+  private toProcessPath(path: string): string | undefined {
     for (const mount of this.mounts) if (isUnder(path, mount.source)) return moved(path, mount.source, mount.path);
     return isUnder(path, this.root) ? moved(path, this.root, '/') : undefined;
   }
@@ -143,7 +143,7 @@ export class DiskView implements Disk {
   watch(folder: string): Mailbox<string> {
     return this.disk.watch(
       this.place(folder).path,
-      (path) => this.unplace(path),
+      (path) => this.toProcessPath(path),
       () => !this.owner.dead,
     );
   }

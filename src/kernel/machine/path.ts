@@ -1,11 +1,11 @@
 // Absolute file paths: their normal form, parents and containment.
 
 /** Matches paths that may need normalising: a double slash, a segment that starts with a dot, or a trailing slash. */
-const odd = /\/(?:[/.]|$)/;
+const needsNormalising = /\/(?:[/.]|$)/;
 
 /** Absolute, without `.`, `..`, doubled or trailing slashes. */
 export function normalisePath(path: string): string {
-  return path.charCodeAt(0) === 47 && !odd.test(path) ? path : makeNormal(path);
+  return path.charCodeAt(0) === 47 && !needsNormalising.test(path) ? path : makeNormal(path);
 }
 
 function makeNormal(path: string): string {

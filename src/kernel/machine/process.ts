@@ -1,7 +1,7 @@
 // One running program: its tasks, its connections, and the Host it sees.
 import type { ExitStatus, PrivilegedHost, ProcessHandle, Program, Signal, SpawnOptions, Usage } from '../host.ts';
 import { SimLatch } from '../mailbox.ts';
-import type { Socket, Holder } from '../network/connection.ts';
+import type { Socket, SocketOwner } from '../network/connection.ts';
 import type { SimListener } from '../network/listener.ts';
 import type { Namespace } from '../network/route.ts';
 import type { Owner, TaskRecord } from '../runner.ts';
@@ -10,7 +10,7 @@ import type { Place } from '../world.ts';
 import type { SimMachine } from './machine.ts';
 import { hostOf } from './process-host.ts';
 
-export class SimProcess implements Owner, Holder, ProcessHandle {
+export class SimProcess implements Owner, SocketOwner, ProcessHandle {
   readonly id: number;
   readonly pid: number;
   readonly name: string;

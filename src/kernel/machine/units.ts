@@ -3,7 +3,7 @@ import type { ExitStatus, JournalLine, SpawnOptions, UnitStatus } from '../host.
 import type { SimProcess } from './process.ts';
 
 const restartMs = 1000;
-const mostLines = 2000;
+const maxLines = 2000;
 
 export type UnitOptions = SpawnOptions & { readonly restart?: boolean };
 
@@ -92,7 +92,7 @@ export class Units {
     process.onEnd = () => this.ended(unit, process);
   }
 
-  private farewell({ name, exit, wanted }: Unit): string {
+  private exitMessage({ name, exit, wanted }: Unit): string {
     if (!wanted) return `Stopped ${name}.service.`;
     const how = exit?.signal === undefined ? `exited, status=${exit?.code ?? 0}` : `killed, signal=${exit.signal.replace('SIG', '')}`;
     return `${name}.service: Main process exited, code=${how}`;
@@ -101,7 +101,7 @@ export class Units {
   private write(unit: string, source: string, pid: number, text: string): void {
     const wallMs = this.owner.wallMs();
     for (const line of text.split('\n')) if (line !== '') this.journal.push({ wallMs, unit, source, pid, text: line });
-    if (this.journal.length > mostLines) this.journal.splice(0, mostLines >> 2);
+    if (this.journal.length > maxLines) this.journal.splice(0, maxLines >> 2);
   }
 
   private stop(unit: Unit): void {
@@ -114,7 +114,7 @@ export class Units {
     if (unit.process !== process) return;
     unit.process = undefined;
     unit.exit = process.exit;
-    this.write(unit.name, 'systemd', 1, this.farewell(unit));
+    this.write(unit.name, 'systemd', 1, this.exitMessage(unit));
     if (!unit.wanted || unit.options.restart === false) return;
     const { turn } = unit;
     this.owner.later(restartMs, () => {

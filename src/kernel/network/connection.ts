@@ -7,17 +7,17 @@ import type { Place, Verdict } from '../world.ts';
 import { NetworkError } from './network-error.ts';
 
 /** The services that a connection needs from the world. */
-export interface Carrier {
+export interface SocketServices {
   readonly runner: Runner;
   /** Verdict for a packet that leaves `from` for `to` now, and the one-way latency. */
-  passage(from: Socket, to: Socket): { readonly verdict: Verdict; readonly latencyMs: number };
+  planDelivery(from: Socket, to: Socket): { readonly verdict: Verdict; readonly latencyMs: number };
   traceMessage(from: Socket, to: Socket, family: TrafficClass, note: string, body: unknown, arriveMs: number, lost: boolean): number;
   closed(link: Socket, error: NetworkErrorShape | undefined): void;
   readonly nowMs: number;
 }
 
 /** The process that owns a socket. */
-export interface Holder {
+export interface SocketOwner {
   readonly place: Place;
   readonly machineName: string;
   readonly frozen: boolean;
@@ -34,7 +34,7 @@ export interface Outgoing {
 
 const firstRetryMs = 200;
 const maxRetries = 15;
-const longestRetryMs = 120_000;
+const maxRetryMs = 120_000;
 
 export class Socket implements Connection {
   readonly id: number;
@@ -42,7 +42,7 @@ export class Socket implements Connection {
   readonly remote: string;
   readonly transport: Transport;
   readonly family: TrafficClass;
-  readonly holder: Holder;
+  readonly holder: SocketOwner;
   readonly path: readonly PathHop[];
   /** Identifies the machine's boot. Sockets do not survive a power loss. */
   readonly bootId: number;
@@ -51,7 +51,7 @@ export class Socket implements Connection {
   error: NetworkErrorShape | undefined;
   peer!: Socket;
   lastHeardMs: number;
-  private readonly carrier: Carrier;
+  private readonly carrier: SocketServices;
   private inbox: { readonly body: unknown; readonly cause: number }[] = [];
   private head = 0;
   private waiter: Receive | undefined;
@@ -63,14 +63,14 @@ export class Socket implements Connection {
   private finSent = false;
 
   constructor(
-    carrier: Carrier,
+    carrier: SocketServices,
     options: {
       id: number;
       local: string;
       remote: string;
       transport: Transport;
       family: TrafficClass;
-      holder: Holder;
+      holder: SocketOwner;
       path: readonly PathHop[];
       isMachineUp: () => boolean;
       bootId: number;
@@ -114,7 +114,7 @@ export class Socket implements Connection {
     if (!this.open) return;
     const peer = this.peer;
     this.shut({ code: 'ECONNRESET', message: 'use of closed network connection' });
-    const { verdict, latencyMs } = this.carrier.passage(this, peer);
+    const { verdict, latencyMs } = this.carrier.planDelivery(this, peer);
     if (verdict === 'drop') return;
     const delay = latencyMs + (typeof verdict === 'object' ? verdict.delayMs : 0);
     const at = Math.max(this.carrier.nowMs + delay, this.lastArrivalMs);
@@ -168,8 +168,8 @@ export class Socket implements Connection {
       peer.open &&
       peer.isMachineUp() &&
       !peer.holder.frozen &&
-      this.carrier.passage(this, peer).verdict !== 'drop' &&
-      this.carrier.passage(peer, this).verdict !== 'drop'
+      this.carrier.planDelivery(this, peer).verdict !== 'drop' &&
+      this.carrier.planDelivery(peer, this).verdict !== 'drop'
     );
   }
 
@@ -187,7 +187,7 @@ export class Socket implements Connection {
   /** Puts one message on the wire; false when it was lost on the way. */
   private launch(message: Outgoing): boolean {
     const carrier = this.carrier;
-    const { verdict, latencyMs } = carrier.passage(this, this.peer);
+    const { verdict, latencyMs } = carrier.planDelivery(this, this.peer);
     const lost = verdict === 'drop';
     const wanted = carrier.nowMs + latencyMs + (typeof verdict === 'object' ? verdict.delayMs : 0);
     const arriveMs = lost ? wanted : Math.max(wanted, this.lastArrivalMs);
@@ -206,7 +206,7 @@ export class Socket implements Connection {
 
   private scheduleRetry(): void {
     if (this.retryTimer !== undefined) return;
-    const delayMs = Math.min(firstRetryMs * 2 ** this.retries, longestRetryMs);
+    const delayMs = Math.min(firstRetryMs * 2 ** this.retries, maxRetryMs);
     this.retries++;
     this.retryTimer = new Timer(() => {
       this.retryTimer = undefined;
@@ -278,7 +278,7 @@ export class Socket implements Connection {
    */
   private answerReset(message: Outgoing): void {
     if (!this.open) return;
-    const { verdict, latencyMs } = this.carrier.passage(this.peer, this);
+    const { verdict, latencyMs } = this.carrier.planDelivery(this.peer, this);
     if (verdict === 'drop') {
       this.sendAgain(message);
       return;

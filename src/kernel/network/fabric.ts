@@ -6,13 +6,13 @@ import type { Task } from '../task.ts';
 import { Timer } from '../waits.ts';
 import type { FaultRule, KernelEvent, Place, Verdict } from '../world.ts';
 import { splitAddress } from './cidr.ts';
-import { Delivery, Socket, type Carrier, type Holder } from './connection.ts';
-import { judge } from './faults.ts';
+import { Delivery, Socket, type SocketServices, type SocketOwner } from './connection.ts';
+import { decideVerdict } from './faults.ts';
 import { SimListener } from './listener.ts';
 import { NetworkError } from './network-error.ts';
 import { type DroppedPacket, route, routesBack, type Namespace, type RoutedMachine, type RouteResult, type RouteWorld } from './route.ts';
 
-const ownerOf = (holder: Holder): Pick<SocketStatus, 'pid' | 'process'> => ({
+const ownerOf = (holder: SocketOwner): Pick<SocketStatus, 'pid' | 'process'> => ({
   pid: (holder as SimProcess).pid,
   process: holder.place.process,
 });
@@ -30,7 +30,7 @@ export interface FabricWorld {
   countEvent(kind: number): number;
 }
 
-export class Fabric implements Carrier, RouteWorld {
+export class Fabric implements SocketServices, RouteWorld {
   readonly runner: Runner;
   readonly faults = new Map<string, FaultRule>();
   readonly ends = new Map<number, Socket>();
@@ -59,14 +59,14 @@ export class Fabric implements Carrier, RouteWorld {
     return from === to ? localLatencyMs : this.latency(from, to);
   }
 
-  private judge(from: Place, to: Place, family: TrafficClass, transport: Transport): Verdict {
+  private verdictFor(from: Place, to: Place, family: TrafficClass, transport: Transport): Verdict {
     if (this.faults.size === 0 || from.machine === to.machine) return 'pass';
-    return judge(this.faults.values(), { from, to, family, transport, bytes: 0 }, this.random);
+    return decideVerdict(this.faults.values(), { from, to, family, transport, bytes: 0 }, this.random);
   }
 
-  passage(from: Socket, to: Socket): { readonly verdict: Verdict; readonly latencyMs: number } {
+  planDelivery(from: Socket, to: Socket): { readonly verdict: Verdict; readonly latencyMs: number } {
     return {
-      verdict: this.judge(from.holder.place, to.holder.place, from.family, from.transport),
+      verdict: this.verdictFor(from.holder.place, to.holder.place, from.family, from.transport),
       latencyMs: this.oneWayMs(from.holder.machineName, to.holder.machineName),
     };
   }
@@ -170,7 +170,7 @@ export class Fabric implements Carrier, RouteWorld {
     for (const link of result.links) {
       const from = { machine: link.from.name, process: process.name };
       const to = { machine: link.to.name, process: '' };
-      if (this.judge(from, to, family, transport) === 'drop' || this.judge(to, from, family, transport) === 'drop')
+      if (this.verdictFor(from, to, family, transport) === 'drop' || this.verdictFor(to, from, family, transport) === 'drop')
         return { kind: 'lost', hops: result.hops, links: result.links };
     }
     if (target !== process.machine && !routesBack(this, target, result.source))

@@ -14,7 +14,7 @@ function applies(rule: FaultRule, packet: Packet): boolean {
 }
 
 /** All rules together: any drop drops, delays add up. */
-export function judge(rules: Iterable<FaultRule>, packet: Packet, random: Random): Verdict {
+export function decideVerdict(rules: Iterable<FaultRule>, packet: Packet, random: Random): Verdict {
   let delayMs = 0;
   for (const rule of rules) {
     if (!applies(rule, packet)) continue;

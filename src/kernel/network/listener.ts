@@ -3,14 +3,14 @@ import type { Connection, TrafficClass, Listener } from '../host.ts';
 import { SimMailbox } from '../mailbox.ts';
 import type { Runner } from '../runner.ts';
 import type { Task } from '../task.ts';
-import type { Socket, Holder } from './connection.ts';
+import type { Socket, SocketOwner } from './connection.ts';
 
 export class SimListener implements Listener {
   readonly address: string;
   readonly ip: string;
   readonly port: number;
   readonly family: TrafficClass | undefined;
-  readonly holder: Holder;
+  readonly holder: SocketOwner;
   private readonly backlog: SimMailbox<Socket>;
   private readonly onClose: (listener: SimListener) => void;
   open = true;
@@ -22,7 +22,7 @@ export class SimListener implements Listener {
       ip: string;
       port: number;
       family: TrafficClass | undefined;
-      holder: Holder;
+      holder: SocketOwner;
       onClose: (listener: SimListener) => void;
     },
   ) {

@@ -23,12 +23,12 @@ export interface PlayOptions {
   readonly readingMs?: number;
   /** Called when a step's actions are over. */
   readonly onStep?: (step: LessonStep, page: HeadlessPage) => void;
-  readonly waysOf?: (step: LessonStep) => readonly Action[];
+  readonly actionsFor?: (step: LessonStep) => readonly Action[];
 }
 
 export function play(
   lesson: Lesson,
-  { seed = lesson.setup.seed, probes = false, readingMs = 0, onStep, waysOf = (step) => step.solution }: PlayOptions = {},
+  { seed = lesson.setup.seed, probes = false, readingMs = 0, onStep, actionsFor = (step) => step.solution }: PlayOptions = {},
 ): Played {
   const page = new HeadlessPage();
   const tooEasy: string[] = [];
@@ -49,29 +49,29 @@ export function play(
     page.speed = step.speed;
     if (step.ask !== undefined) run.answer(step.ask.answer);
     look();
-    const easy = (what: string) => {
+    const noteIfSolved = (what: string) => {
       if (state?.done === true) tooEasy.push(`${step.id}: ${what}`);
     };
     for (const check of state?.checks ?? [])
       if (check.state === 'green' && step.checks.some(({ id, never, hold }) => id === check.id && !never && !hold))
         tooEasy.push(`${step.id}/${check.id} at the start`);
-    const ways = waysOf(step);
-    const lastDeed = ways.findLastIndex((action) => action.do !== 'wait');
+    const solution = actionsFor(step);
+    const lastAction = solution.findLastIndex((action) => action.do !== 'wait');
     if (step.speed === undefined) page.pass(readingMs, () => false, look);
-    if (readingMs > 0 && lastDeed >= 0) easy('by waiting');
-    if (probes && lastDeed >= 0) {
-      const longestMs = Math.max(0, ...step.checks.map(({ forMs = 0 }) => forMs));
-      act(ways.slice(lastDeed + 1), idleMs + longestMs);
-      easy('without any doing');
+    if (readingMs > 0 && lastAction >= 0) noteIfSolved('by waiting');
+    if (probes && lastAction >= 0) {
+      const maxMs = Math.max(0, ...step.checks.map(({ forMs = 0 }) => forMs));
+      act(solution.slice(lastAction + 1), idleMs + maxMs);
+      noteIfSolved('without any doing');
       for (const wrong of step.wrong) {
         act(wrong.do);
         if (state?.checks.find((check) => check.id === wrong.staysRed)?.state === 'green')
           tooEasy.push(`${step.id}/${wrong.staysRed} by a wrong way`);
       }
-      act(ways.slice(0, lastDeed));
-      easy('without its last deed');
-      act(ways.slice(lastDeed));
-    } else act(ways);
+      act(solution.slice(0, lastAction));
+      noteIfSolved('without its last deed');
+      act(solution.slice(lastAction));
+    } else act(solution);
     onStep?.(step, page);
     if (state?.done !== true) return { isFinished: false, stuckAt: `${step.id}: ${describe(state)}`, tooEasy, page };
     run.advance(page);

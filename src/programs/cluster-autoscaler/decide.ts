@@ -83,7 +83,7 @@ export function decideScaleUp(snapshot: Snapshot, pending: readonly Pod[], templ
       const outcome = place(view, pod);
       if (outcome.node === undefined) {
         view.cache.removeNode(name);
-        refused.set(pod, (outcome.refused.get(name) ?? outcome.beforehand)?.reasons.join(', 1 ') ?? '');
+        refused.set(pod, (outcome.refused.get(name) ?? outcome.preFilterRefusal)?.reasons.join(', 1 ') ?? '');
       } else {
         added.add(name);
         helped.push(pod);

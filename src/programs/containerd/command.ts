@@ -1,7 +1,7 @@
 // Which program a container runs: the image's entry point, or the command that the pod gives, as the OCI image rules say.
 import type { ContainerConfig } from '../../wire/cri.ts';
 import { standIn } from '../images/image-content.ts';
-import { findHeldProgram } from '../images/image-facts.ts';
+import { findImageProgram } from '../images/image-facts.ts';
 import type { StoredImage } from './image-store.ts';
 
 export type CommandDecision =
@@ -33,7 +33,7 @@ export function findProgram(
   exists: (program: string) => boolean,
 ): string | undefined {
   const name = nameOf(word);
-  const held = findHeldProgram(image, name);
+  const held = findImageProgram(image, name);
   if (held !== undefined && held !== standIn) return held;
   return exists(name) && !(image.isStandIn === true && machinePrograms.has(name)) ? name : held;
 }

@@ -35,6 +35,6 @@ export function parseRuntimeConfig(text: string | undefined): RuntimeConfig {
 }
 
 /** Sleeps for as long as the real operation would take, unless the runtime is `instant`. */
-export function* takeTime(host: Host, config: RuntimeConfig, milliseconds: number, jitter: number): Task<void> {
+export function* simulateLatency(host: Host, config: RuntimeConfig, milliseconds: number, jitter: number): Task<void> {
   if (!config.instant) yield* host.clock.sleep(milliseconds + host.random.below(jitter));
 }

@@ -9,7 +9,7 @@ export class ContainerOutput {
   readonly #host: Pick<Host, 'clock' | 'disk'>;
   readonly #sinks = new Set<OutputSink>();
   /** Output after the last newline. */
-  readonly #rests: Record<'stdout' | 'stderr', string> = { stdout: '', stderr: '' };
+  readonly #partialLines: Record<'stdout' | 'stderr', string> = { stdout: '', stderr: '' };
 
   constructor(host: Pick<Host, 'clock' | 'disk'>) {
     this.#host = host;
@@ -17,8 +17,8 @@ export class ContainerOutput {
 
   /** Writes complete lines to the log file and buffers an unfinished one. */
   write(logPath: string, stream: 'stdout' | 'stderr', text: string): void {
-    const { lines, rest } = splitLines(this.#rests[stream], text);
-    this.#rests[stream] = rest;
+    const { lines, rest } = splitLines(this.#partialLines[stream], text);
+    this.#partialLines[stream] = rest;
     const timeMs = this.#host.clock.wallMs();
     for (const line of lines) this.#host.disk.append(logPath, { timeMs, stream, text: line } satisfies LogRecord);
     for (const sink of this.#sinks) sink(stream, text);
@@ -27,14 +27,14 @@ export class ContainerOutput {
   /** The container has ended; its last line need not end in a newline. */
   finish(logPath: string): void {
     for (const stream of ['stdout', 'stderr'] as const) {
-      if (this.#rests[stream] !== '')
+      if (this.#partialLines[stream] !== '')
         this.#host.disk.append(logPath, {
           timeMs: this.#host.clock.wallMs(),
           stream,
-          text: this.#rests[stream],
+          text: this.#partialLines[stream],
           partial: true,
         } satisfies LogRecord);
-      this.#rests[stream] = '';
+      this.#partialLines[stream] = '';
     }
   }
 

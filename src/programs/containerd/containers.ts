@@ -3,7 +3,7 @@ import type { Latch, Mailbox, PrivilegedHost, ProcessHandle } from '../../kernel
 import type { Task } from '../../kernel/task.ts';
 import type { ContainerConfig, ContainerResources } from '../../wire/cri.ts';
 import { decideCommand } from './command.ts';
-import { type RuntimeConfig, takeTime } from './config.ts';
+import { type RuntimeConfig, simulateLatency } from './config.ts';
 import { ContainerOutput, type OutputSink } from './container-output.ts';
 import type { ContainerdEvent } from './events.ts';
 import { mountImage } from './image-mount.ts';
@@ -75,8 +75,8 @@ export class Containers {
     const command = isStandIn
       ? { program: found.image.program, args: [] }
       : decideCommand(found.image, config, (program) => this.#host.os.hasProgram(program));
-    this.#refuseTwin(sandbox, config);
-    yield* takeTime(this.#host, this.#config, 20, 20);
+    this.#rejectDuplicate(sandbox, config);
+    yield* simulateLatency(this.#host, this.#config, 20, 20);
     const id = this.#host.random.hex(64);
     const record: ContainerRecord = {
       id,
@@ -122,14 +122,14 @@ export class Containers {
   }
 
   /** Refuses to create a container twice. A kubelet may try after its clock went back and an older container looks newer. */
-  #refuseTwin(sandbox: SandboxRecord, { metadata }: ContainerConfig): void {
+  #rejectDuplicate(sandbox: SandboxRecord, { metadata }: ContainerConfig): void {
     const { name, namespace, uid } = sandbox.config.metadata;
-    const twin = [...this.#store.containers.values()].find(
+    const duplicate = [...this.#store.containers.values()].find(
       (each) => each.podUid === uid && each.config.metadata.name === metadata.name && each.config.metadata.attempt === metadata.attempt,
     );
-    if (twin === undefined) return;
+    if (duplicate === undefined) return;
     const full = `${metadata.name}_${name}_${namespace}_${uid}_${metadata.attempt}`;
-    throw new RpcFailure('Unknown', `failed to reserve container name "${full}": name "${full}" is reserved for "${twin.id}"`);
+    throw new RpcFailure('Unknown', `failed to reserve container name "${full}": name "${full}" is reserved for "${duplicate.id}"`);
   }
 
   /** Throws RpcFailure. */
@@ -142,7 +142,7 @@ export class Containers {
       throw new RpcFailure('Unknown', `sandbox container "${record.sandboxId}" is not running`);
     // Even the instant runtime takes a moment, so that the order of steps stays visible.
     if (this.#config.instant) yield* host.clock.sleep(10);
-    yield* takeTime(host, this.#config, 110, 80);
+    yield* simulateLatency(host, this.#config, 110, 80);
     if (record.program === '') this.#failToStart(record);
     const live = this.#liveOf(id);
     if (record.config.stdin === true) live.input = host.tasks.mailbox<string>();

@@ -155,7 +155,7 @@ class PullQueue {
   }
 
   *pull(request: PullImageRequest): Task<string> {
-    if (this.#runtime.config.instant) return this.#invent(request.image);
+    if (this.#runtime.config.instant) return this.#createImageOnDemand(request.image);
     const key = request.image;
     const running = this.#running.get(key);
     if (running !== undefined) {
@@ -174,7 +174,7 @@ class PullQueue {
   }
 
   /** With `instant`, creates any requested image on demand. */
-  #invent(text: string): string {
+  #createImageOnDemand(text: string): string {
     const name = parseImageName(text);
     if ('problem' in name) throw new RpcFailure('InvalidArgument', `failed to parse image reference "${text}": ${name.problem}`);
     // If another tag of this image is present, use its program.

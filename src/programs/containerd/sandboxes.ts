@@ -2,7 +2,7 @@
 import type { PrivilegedHost, ProcessHandle } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { PodSandboxConfig } from '../../wire/cri.ts';
-import { type RuntimeConfig, takeTime } from './config.ts';
+import { type RuntimeConfig, simulateLatency } from './config.ts';
 import type { Containers } from './containers.ts';
 import type { ContainerdEvent } from './events.ts';
 import { HostPorts } from './host-ports.ts';
@@ -47,7 +47,7 @@ export class Sandboxes {
     const host = this.#host;
     const id = host.random.hex(64);
     const namespace = config.hostNetwork ? '' : `cni-${id.slice(0, 8)}-${config.metadata.name}`;
-    yield* takeTime(host, this.#config, 60, 40);
+    yield* simulateLatency(host, this.#config, 60, 40);
     const ip = yield* this.#setUpNetwork(id, namespace, config);
     if (config.dns !== undefined) host.disk.write(`${sandboxFolder(id)}/resolv.conf`, resolvConfText(config.dns));
     for (const [name, value] of Object.entries(config.sysctls ?? {}))
@@ -115,7 +115,7 @@ export class Sandboxes {
     const record = this.#store.sandboxes.get(id);
     if (record === undefined || record.state === 'SANDBOX_NOTREADY') return;
     for (const container of this.#store.containersOf(id)) yield* this.#containers.stop(container.id, 0);
-    yield* takeTime(this.#host, this.#config, 15, 15);
+    yield* simulateLatency(this.#host, this.#config, 15, 15);
     if (record.namespace !== '') {
       const plugin = this.networkConfig.read();
       if (plugin !== undefined)

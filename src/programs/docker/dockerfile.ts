@@ -1,6 +1,6 @@
 // Applies a Dockerfile to its base image, as far as it affects a container: environment, user, files and command.
 import { type ImageContent, standIn } from '../images/image-content.ts';
-import { findHeldProgram } from '../images/image-facts.ts';
+import { findImageProgram } from '../images/image-facts.ts';
 
 export interface Instruction {
   readonly name: string;
@@ -99,7 +99,7 @@ export function finishBuild({ content, entrypoint, command }: Build, digest: str
   const [first = '', ...args] = words;
   const name = first.slice(first.lastIndexOf('/') + 1);
   const isShell = ['sh', 'bash', 'ash'].includes(name);
-  const held = findHeldProgram(content, name);
+  const held = findImageProgram(content, name);
   const program = held ?? (isShell ? name : standIn);
   return {
     ...content,

@@ -104,8 +104,8 @@ export class Applier {
   private holds(compare: Compare): boolean {
     const found = this.store.list(compare.key, compare.rangeEnd);
     // A key that is not there has version, revisions and lease 0, and no value at all.
-    if (found.length === 0) return compare.target !== 'VALUE' && judge(compare, compare.target === 'LEASE' ? '' : 0);
-    return found.every((kv) => judge(compare, field(kv, compare.target)));
+    if (found.length === 0) return compare.target !== 'VALUE' && compareHolds(compare, compare.target === 'LEASE' ? '' : 0);
+    return found.every((kv) => compareHolds(compare, field(kv, compare.target)));
   }
 }
 
@@ -130,7 +130,7 @@ function field(kv: KeyValue, target: Compare['target']): unknown {
   }
 }
 
-function judge(compare: Compare, actual: unknown): boolean {
+function compareHolds(compare: Compare, actual: unknown): boolean {
   const order = compareValues(actual, compare.value);
   switch (compare.result) {
     case 'EQUAL':

@@ -61,14 +61,14 @@ export function* bootstrap(host: Host, config: EtcdConfig, tls: TlsIdentity | un
     );
   }
   const others = initial.filter((member) => member !== own).flatMap((member) => member.peerUrls);
-  const remote = yield* askOthers(host, others, tls);
+  const remote = yield* fetchMembersFromPeers(host, others, tls);
   return config.initialClusterState === 'existing' ? join(wal, config, initial, remote) : found(wal, initial, own, remote);
 }
 
 /** A new cluster's log begins with its members, on every member alike, as etcd's does. */
 function found(wal: Wal, initial: readonly MemberInfo[], own: MemberInfo, remote: PeerMembers | undefined): Start {
   const known = (remote?.members as readonly MemberInfo[] | undefined)?.find((member) => member.id === own.id);
-  if (known !== undefined) refuseToStartAgain(known);
+  if (known !== undefined) rejectReusedId(known);
   const clusterId = clusterIdOf(initial.map((member) => member.id));
   wal.create({ memberId: own.id, clusterId });
   const ordered = [...initial].sort((a, b) => (a.id < b.id ? -1 : 1));
@@ -92,7 +92,7 @@ function join(wal: Wal, config: EtcdConfig, initial: readonly MemberInfo[], remo
     return { ...member, name: member.name === '' ? match.name : member.name };
   });
   const own = named.find((member) => sameUrls(member.peerUrls, config.initialAdvertisePeerUrls)) as MemberInfo;
-  refuseToStartAgain(own);
+  rejectReusedId(own);
   wal.create({ memberId: own.id, clusterId: remote.clusterId });
   return {
     wal,
@@ -111,7 +111,7 @@ function join(wal: Wal, config: EtcdConfig, initial: readonly MemberInfo[], remo
  * Refuses an empty disk under an id that has run before: the member could vote twice or lose acknowledged entries. Real etcd checks this
  * only for new clusters, so a joining member can get its old id from a lagging peer (etcd issue 9776, decision 52).
  */
-function refuseToStartAgain(own: MemberInfo): void {
+function rejectReusedId(own: MemberInfo): void {
   if (own.clientUrls.length > 0) throw new Fatal(discovery, `member ${own.id} has already been bootstrapped`);
 }
 
@@ -168,7 +168,7 @@ function changeEntry(index: number, term: number, kind: 'add-voter' | 'remove', 
 }
 
 /** The member list from the first peer that answers; undefined on timeout. */
-function* askOthers(host: Host, urls: readonly string[], tls: TlsIdentity | undefined): Task<PeerMembers | undefined> {
+function* fetchMembersFromPeers(host: Host, urls: readonly string[], tls: TlsIdentity | undefined): Task<PeerMembers | undefined> {
   if (urls.length === 0) return undefined;
   const box = host.tasks.mailbox<PeerMembers | 'silent'>();
   for (const url of urls)

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import type { PutResponse, RangeResponse, WatchResponse } from '../../wire/etcd-rpc.ts';
 import type { EtcdEvent } from './events.ts';
 import { createTestCluster } from './testing/cluster.ts';
-import { converse, message } from './testing/conversation.ts';
+import { rpcHelpers, message } from './testing/conversation.ts';
 
 interface Status {
   readonly dbSize: number;
@@ -15,7 +15,7 @@ interface Status {
 describe('the quota', () => {
   test('is kept: writes are refused, reads and deletions go on; compaction, defragmentation and disarming make room again', () => {
     const cluster = createTestCluster({ flags: ['--quota-backend-bytes=60000'] });
-    const { call, settle, ask } = converse(cluster);
+    const { call, settle, ask } = rpcHelpers(cluster);
     const leader = cluster.leader();
     const put = (i: number): PutResponse => call<PutResponse>(i % 3, 'KV/Put', { key: '/big', value: 'x'.repeat(5000) });
     let refused = '';
@@ -52,7 +52,7 @@ describe('the quota', () => {
 
   test('survives a restart of all members as an alarm', () => {
     const cluster = createTestCluster({ members: 1, flags: ['--quota-backend-bytes=30000', '--snapshot-count=5'] });
-    const { call, settle } = converse(cluster);
+    const { call, settle } = rpcHelpers(cluster);
     cluster.leader();
     for (let i = 0; i < 12; i++) message(() => call(0, 'KV/Put', { key: `/k/${i}`, value: 'x'.repeat(4000) }));
     settle(1000);
@@ -66,7 +66,7 @@ describe('the quota', () => {
 describe('requests', () => {
   test('too large ones are refused', () => {
     const cluster = createTestCluster({ members: 1, flags: ['--max-request-bytes=1000', '--max-txn-ops=2'] });
-    const { call } = converse(cluster);
+    const { call } = rpcHelpers(cluster);
     cluster.leader();
     expect(message(() => call(0, 'KV/Put', { key: 'a', value: 'x'.repeat(1100) }))).toBe('etcdserver: request is too large');
     expect(message(() => call(0, 'KV/Put', { key: 'a', value: 'x'.repeat(500) }))).toBe('no error');
@@ -78,7 +78,7 @@ describe('requests', () => {
 
   test('a slow disk is warned of: the sync, the late heartbeat, the reads that waited', () => {
     const cluster = createTestCluster();
-    const { call, settle } = converse(cluster);
+    const { call, settle } = rpcHelpers(cluster);
     const leader = cluster.leader();
     settle(1000);
     const at = cluster.names.indexOf(leader);
@@ -100,13 +100,13 @@ describe('requests', () => {
   });
 
   test('an unknown flag ends etcd, as does a mode of compaction that it does not know', () => {
-    for (const [flag, said] of [
+    for (const [flag, output] of [
       ['--no-such-flag=1', 'flag provided but not defined: -no-such-flag'],
       ['--auto-compaction-mode=sometimes', 'unknown auto-compaction-mode'],
     ] as const) {
       const cluster = createTestCluster({ members: 1, flags: [flag] });
       cluster.world.run(500);
-      expect(cluster.log('m1')).toContain(said);
+      expect(cluster.log('m1')).toContain(output);
     }
   });
 });
@@ -114,7 +114,7 @@ describe('requests', () => {
 describe('compaction by itself', () => {
   test('periodic: what is older than the retention goes', () => {
     const cluster = createTestCluster({ flags: ['--auto-compaction-mode=periodic', '--auto-compaction-retention=10m'] });
-    const { call, settle } = converse(cluster);
+    const { call, settle } = rpcHelpers(cluster);
     cluster.leader();
     for (let minute = 0; minute < 25; minute++) {
       call(minute % 3, 'KV/Put', { key: 'a', value: minute });
@@ -128,7 +128,7 @@ describe('compaction by itself', () => {
 
   test('revision: all but the last so many go', () => {
     const cluster = createTestCluster({ members: 1, flags: ['--auto-compaction-mode=revision', '--auto-compaction-retention=10'] });
-    const { call, settle } = converse(cluster);
+    const { call, settle } = rpcHelpers(cluster);
     cluster.leader();
     for (let i = 0; i < 30; i++) call(0, 'KV/Put', { key: 'a', value: i });
     settle(310_000);
@@ -139,7 +139,7 @@ describe('compaction by itself', () => {
 describe('leases', () => {
   test('their time is asked of the leader, wherever the question arrives', () => {
     const cluster = createTestCluster();
-    const { call, settle } = converse(cluster);
+    const { call, settle } = rpcHelpers(cluster);
     const leader = cluster.leader();
     const { id } = call<{ id: string }>(0, 'Lease/LeaseGrant', { ttl: 60 });
     call(0, 'KV/Put', { key: 'with', value: 1, lease: id });
@@ -156,7 +156,7 @@ describe('leases', () => {
       [['--experimental-enable-lease-checkpoint'], 2900, 3005],
     ] as const) {
       const cluster = createTestCluster({ flags });
-      const { call, settle } = converse(cluster);
+      const { call, settle } = rpcHelpers(cluster);
       const leader = cluster.leader();
       const { id } = call<{ id: string }>(0, 'Lease/LeaseGrant', { ttl: 3600 });
       settle(601_000);
@@ -172,7 +172,7 @@ describe('leases', () => {
 
 test('a watch is told only of the kinds of change it asked for', () => {
   const cluster = createTestCluster({ members: 1 });
-  const { call, settle } = converse(cluster);
+  const { call, settle } = rpcHelpers(cluster);
   cluster.leader();
   const got = new Map<number, string[]>([
     [1, []],
@@ -197,7 +197,7 @@ test('a watch is told only of the kinds of change it asked for', () => {
 
 test('the ports for probes tell what they know', () => {
   const cluster = createTestCluster();
-  const { settle, ask } = converse(cluster);
+  const { settle, ask } = rpcHelpers(cluster);
   settle(4000);
   expect(ask(0, '/version').body).toBe('{"etcdserver":"3.6.8","etcdcluster":"3.6.0"}');
   expect(ask(0, '/readyz')).toEqual({ status: 200, body: 'ok\n' });

@@ -5,12 +5,12 @@ import { etcdctl } from '../etcdctl/main.ts';
 import type { MemberInfo } from './request.ts';
 import { writeSnapshot } from './snapshot-file.ts';
 import { createTestCluster, type TestCluster } from './testing/cluster.ts';
-import { converse, message } from './testing/conversation.ts';
+import { rpcHelpers, message } from './testing/conversation.ts';
 
 describe('membership', () => {
   test('a learner is added, caught up, promoted; until then it does not vote and serves only what needs nobody else', () => {
     const cluster = createTestCluster();
-    const { call, settle, url } = converse(cluster);
+    const { call, settle, url } = rpcHelpers(cluster);
     cluster.leader();
     expect(message(() => call(0, 'Cluster/MemberAdd', { peerUrls: [url(4)], isLearner: true }))).toBe('etcdserver: unhealthy cluster');
     settle(7000);
@@ -46,7 +46,7 @@ describe('membership', () => {
 
   test('a member that was away hears a leader who joined meanwhile', () => {
     const cluster = createTestCluster({ flags: ['--strict-reconfig-check=false'] });
-    const { call, settle, url, idOf } = converse(cluster);
+    const { call, settle, url, idOf } = rpcHelpers(cluster);
     const away = cluster.names.find((name) => name !== cluster.leader()) as string;
     settle(7000);
     cluster.world.machine(away).powerOff();
@@ -67,7 +67,7 @@ describe('membership', () => {
 
   test('a member that was removed ends, and may not come back', () => {
     const cluster = createTestCluster();
-    const { call, settle, idOf } = converse(cluster);
+    const { call, settle, idOf } = rpcHelpers(cluster);
     const leader = cluster.leader();
     settle(7000);
     const gone = cluster.names.find((name) => name !== leader) as string;
@@ -105,7 +105,7 @@ describe('membership', () => {
 
   test('a member whose disk is lost may not start as if new: it is removed, and another takes its place', () => {
     const cluster = createTestCluster();
-    const { call, settle, idOf, url } = converse(cluster);
+    const { call, settle, idOf, url } = rpcHelpers(cluster);
     const leader = cluster.leader();
     settle(7000);
     const broken = cluster.names.find((name) => name !== leader) as string;
@@ -134,7 +134,7 @@ describe('membership', () => {
 
   test('one that joins does not take the id of a member that ran, though a peer that was away still knows it under that one', () => {
     const cluster = createTestCluster({ members: 5, flags: ['--strict-reconfig-check=false'] });
-    const { call, settle, idOf, url } = converse(cluster);
+    const { call, settle, idOf, url } = rpcHelpers(cluster);
     const power = (names: readonly string[], to: 'powerOn' | 'powerOff'): void =>
       names.forEach((name) => cluster.world.machine(name)[to]());
     const away = cluster.names.find((name) => name !== cluster.leader()) as string;
@@ -165,7 +165,7 @@ describe('membership', () => {
 
   test('joining needs the same members as the cluster has', () => {
     const cluster = createTestCluster({ members: 1 });
-    const { settle } = converse(cluster);
+    const { settle } = rpcHelpers(cluster);
     cluster.leader();
     cluster.addMember({ state: 'existing', members: ['m1'] });
     settle(2000);
@@ -174,7 +174,7 @@ describe('membership', () => {
 
   test('a removed leader goes, and the others elect another', () => {
     const cluster = createTestCluster();
-    const { call, settle, idOf } = converse(cluster);
+    const { call, settle, idOf } = rpcHelpers(cluster);
     const leader = cluster.leader();
     settle(7000);
     call(
@@ -190,7 +190,7 @@ describe('membership', () => {
 
   test('--force-new-cluster: one member alone goes on with what it has', () => {
     const cluster = createTestCluster();
-    const { call, settle } = converse(cluster);
+    const { call, settle } = rpcHelpers(cluster);
     cluster.leader();
     settle(2000);
     call(0, 'KV/Put', { key: 'a', value: 'kept' });
@@ -229,7 +229,7 @@ describe('what is on the disk', () => {
   test('a rotten record in the middle of the log is found, and the member refuses to start', () => {
     for (const record of [2, 3, 5]) {
       const cluster = createTestCluster();
-      const { call, settle } = converse(cluster);
+      const { call, settle } = rpcHelpers(cluster);
       const leader = cluster.leader();
       settle(2000);
       const name = cluster.names.find((each) => each !== leader) as string;
@@ -249,7 +249,7 @@ describe('what is on the disk', () => {
 
   test('a torn end of the log is cut off, and the member catches up', () => {
     const cluster = createTestCluster();
-    const { call, settle } = converse(cluster);
+    const { call, settle } = rpcHelpers(cluster);
     const leader = cluster.leader();
     const name = cluster.names.find((each) => each !== leader) as string;
     const machine = cluster.world.machine(name);
@@ -275,7 +275,7 @@ describe('what is on the disk', () => {
   test('a rotten snapshot is put aside: if the log still reaches back, nothing is lost; if not, the member refuses to start', () => {
     for (const puts of [30, 90]) {
       const cluster = createTestCluster({ members: 1, flags: ['--snapshot-count=20'] });
-      const { call, settle } = converse(cluster);
+      const { call, settle } = rpcHelpers(cluster);
       cluster.leader();
       for (let i = 0; i < puts; i++) call(0, 'KV/Put', { key: `/k/${i}`, value: i });
       settle(500);
@@ -294,7 +294,7 @@ describe('what is on the disk', () => {
   test('a store that differs is found by comparing hashes, and the cluster refuses to go on; or the member does not start at all', () => {
     for (const flag of ['--corrupt-check-time=5s', '--feature-gates=InitialCorruptCheck=true']) {
       const cluster = createTestCluster({ flags: [flag, '--snapshot-count=10'], programs: [etcdctl] });
-      const { call, settle } = converse(cluster);
+      const { call, settle } = rpcHelpers(cluster);
       const leader = cluster.leader();
       for (let i = 0; i < 30; i++) call(cluster.names.indexOf(leader), 'KV/Put', { key: `/k/${i}`, value: i });
       settle(6000);

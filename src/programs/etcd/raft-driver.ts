@@ -126,9 +126,9 @@ export class RaftDriver {
     for (;;) {
       const ready = this.node.ready();
       if (ready === undefined) break;
-      const told = this.traceCommits(ready);
+      const commitEvent = this.traceCommits(ready);
       this.send(ready.messages);
-      if (told) this.host.trace.follow(cause);
+      if (commitEvent) this.host.trace.follow(cause);
       if (ready.mustSync) {
         // busy stays: the disk task goes on from here.
         this.busySinceMs = this.host.clock.nowMs();

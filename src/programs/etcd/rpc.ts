@@ -79,7 +79,7 @@ function* call(server: EtcdServer, method: string, body: unknown): Task<unknown>
       const startMs = server.host.clock.nowMs();
       if (range.serializable !== true) yield* server.awaitReadIndex();
       yield* server.awaitBackend();
-      refuseIfCorrupt(server);
+      throwIfCorrupt(server);
       const found = server.applier.range(range);
       server.noteRead(startMs, range.key, found.count);
       return found;
@@ -96,7 +96,7 @@ function* call(server: EtcdServer, method: string, body: unknown): Task<unknown>
       checkTxn(txn, server.config.maxTxnOps);
       if (isReadOnly(txn)) {
         if (!isSerializable(txn)) yield* server.awaitReadIndex();
-        refuseIfCorrupt(server);
+        throwIfCorrupt(server);
         return server.applier.txn(txn);
       }
       const request = { kind: 'txn', body: txn } as const;
@@ -227,7 +227,7 @@ function* alarm(server: EtcdServer, request: AlarmRequest): Task<unknown> {
 const alarmText = (each: { readonly memberId: string; readonly alarm: AlarmType }): string =>
   `memberID:${BigInt(`0x${each.memberId}`)} alarm:${each.alarm} `;
 
-function refuseIfCorrupt(server: EtcdServer): void {
+function throwIfCorrupt(server: EtcdServer): void {
   if (server.state.alarms.length > 0 && server.state.hasAlarm('CORRUPT')) throw new EtcdError(errors.corrupt);
 }
 

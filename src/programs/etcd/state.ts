@@ -87,7 +87,7 @@ export class EtcdState {
   }
 
   private execute(request: Request, silent: boolean): unknown {
-    if (this.alarmList.length > 0) this.refuseByAlarm(request);
+    if (this.alarmList.length > 0) this.throwIfAlarmed(request);
     const { applier, store, lessor, host } = this;
     switch (request.kind) {
       case 'put':
@@ -134,7 +134,7 @@ export class EtcdState {
     }
   }
 
-  private refuseByAlarm(request: Request): void {
+  private throwIfAlarmed(request: Request): void {
     if (request.kind === 'alarm' || request.kind === 'publish') return;
     if (this.hasAlarm('CORRUPT')) throw new EtcdError(errors.corrupt);
     if (grows(request)) throw new EtcdError(errors.noSpace);
@@ -160,12 +160,12 @@ export class EtcdState {
   private endTransaction(silent: boolean): void {
     const revision = this.store.commit();
     if (revision === undefined) return;
-    if (!silent) revision.cause = this.tell(revision);
+    if (!silent) revision.cause = this.traceRevision(revision);
     this.watches.notify(revision);
     if (!silent) this.host.trace.follow(revision.cause);
   }
 
-  private tell(revision: Revision): number {
+  private traceRevision(revision: Revision): number {
     const changes = revision.changes.map((change) => ({
       key: change.kv.key,
       value: change.type === 'PUT' ? change.kv.value : null,

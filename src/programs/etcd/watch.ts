@@ -27,7 +27,7 @@ function file(index: Map<string, Set<Watcher>>, name: string, watcher: Watcher):
   set.add(watcher);
 }
 
-function unfile(index: Map<string, Set<Watcher>>, name: string, watcher: Watcher): void {
+function removeFromIndex(index: Map<string, Set<Watcher>>, name: string, watcher: Watcher): void {
   const set = index.get(name);
   if (set?.delete(watcher) === true && set.size === 0) index.delete(name);
 }
@@ -78,28 +78,28 @@ export class WatchHub {
   }
 
   remove(watcher: Watcher): void {
-    unfile(this.exact, watcher.key, watcher);
+    removeFromIndex(this.exact, watcher.key, watcher);
     if (!this.ranges.delete(watcher)) return;
     const folder = folderOfRange(watcher);
     if (folder === '') this.wide--;
-    else unfile(this.folders, folder, watcher);
+    else removeFromIndex(this.folders, folder, watcher);
   }
 
   /** Sends a new revision to the matching watchers, with `revision.cause` as trace cause. */
   notify(revision: Revision): void {
     const { changes } = revision;
     const only = changes.length === 1 && this.wide === 0 ? (changes[0] as Change).kv.key : undefined;
-    const concerned = only === undefined ? this.ranges : this.folders.get(folderOf(only));
-    if (concerned !== undefined) for (const watcher of concerned) this.tell(watcher, revision, changes);
+    const candidates = only === undefined ? this.ranges : this.folders.get(folderOf(only));
+    if (candidates !== undefined) for (const watcher of candidates) this.notifyWatcher(watcher, revision, changes);
     if (this.exact.size > 0) {
       for (const change of changes) {
         const set = this.exact.get(change.kv.key);
-        if (set !== undefined) for (const watcher of set) this.tell(watcher, revision, [change]);
+        if (set !== undefined) for (const watcher of set) this.notifyWatcher(watcher, revision, [change]);
       }
     }
   }
 
-  private tell(watcher: Watcher, revision: Revision, changes: readonly Change[]): void {
+  private notifyWatcher(watcher: Watcher, revision: Revision, changes: readonly Change[]): void {
     if (revision.revision < watcher.nextRevision) return;
     let events: WatchedEvent[] | undefined;
     for (const change of changes) {
@@ -115,7 +115,7 @@ export class WatchHub {
 
   /** Brings a watcher up to the present from the history. Throws when a part of that is compacted away. */
   catchUp(watcher: Watcher): void {
-    for (const revision of this.store.changesSince(watcher.nextRevision)) this.tell(watcher, revision, revision.changes);
+    for (const revision of this.store.changesSince(watcher.nextRevision)) this.notifyWatcher(watcher, revision, revision.changes);
     watcher.nextRevision = Math.max(watcher.nextRevision, this.store.revision + 1);
   }
 

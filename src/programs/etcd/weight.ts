@@ -48,9 +48,9 @@ export function mixText(crc: number, text: string): number {
  * Fields whose size and checksum are cached separately, because they are measured repeatedly: stored values, request bodies, and the parts
  * that an object's revisions share.
  */
-const apart: ReadonlySet<string> = new Set(['value', 'spec', 'fieldsV1', 'body']);
+const cachedFields: ReadonlySet<string> = new Set(['value', 'spec', 'fieldsV1', 'body']);
 /** Lists whose items are cached separately, because consecutive snapshots share them. */
-const apartItems: ReadonlySet<string> = new Set(['versions', 'history']);
+const cachedLists: ReadonlySet<string> = new Set(['versions', 'history']);
 
 const known = new WeakMap<object, Weight>();
 let bytes = 0;
@@ -118,8 +118,8 @@ function walkObject(crc: number, value: object): number {
     bytes += key.length + 4;
     sum = mixText(sum, key);
     if (typeof item !== 'object' || item === null) sum = walk(sum, item);
-    else if (apart.has(key)) sum = mixWeight(sum, weigh(item));
-    else if (apartItems.has(key) && Array.isArray(item)) {
+    else if (cachedFields.has(key)) sum = mixWeight(sum, weigh(item));
+    else if (cachedLists.has(key) && Array.isArray(item)) {
       bytes += 2 + item.length;
       for (const each of item) sum = mixWeight(sum, weigh(each));
     } else sum = walkObject(sum, item);

@@ -69,7 +69,7 @@ export function* checkPerf(session: Session): Task<void> {
   const gone = yield* session.call<DeleteRangeResponse>('KV/DeleteRange', range);
   if (flags.bool('auto-compact')) yield* session.call('KV/Compact', { revision: gone.header.revision });
   if (flags.bool('auto-defrag')) for (const endpoint of session.endpoints) yield* session.callAt(endpoint, 'Maintenance/Defragment', {});
-  if (!tell(session, load, report, rate)) throw new Failure('');
+  if (!printReport(session, load, report, rate)) throw new Failure('');
 }
 
 /** One of the clients: its share of the rate, evenly spread. A write that is late makes the next ones late too. */
@@ -95,7 +95,7 @@ function* write(session: Session, load: Load, client: number, prefix: string, re
   done();
 }
 
-function tell(session: Session, load: Load, report: Report, rate: number): boolean {
+function printReport(session: Session, load: Load, report: Report, rate: number): boolean {
   let passed = report.errors.size === 0;
   if (!passed) {
     session.print('FAIL: too many errors\n');

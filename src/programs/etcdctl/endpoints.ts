@@ -50,7 +50,7 @@ export function* endpointHealth(session: Session): Task<void> {
     );
   const found: Health[] = [];
   while (found.length < endpoints.length) found.push((yield* box.take()) as Health);
-  const isSick = found.some((health) => health.error !== '');
+  const isUnhealthy = found.some((health) => health.error !== '');
   if (session.output === 'table') {
     session.print(
       drawTable(
@@ -73,7 +73,7 @@ export function* endpointHealth(session: Session): Task<void> {
       else host.output.error(`${health.endpoint} is unhealthy: failed to commit proposal: ${health.error}\n`);
     }
   }
-  if (isSick) throw new Failure('unhealthy cluster');
+  if (isUnhealthy) throw new Failure('unhealthy cluster');
 }
 
 function* probe(session: Session, endpoint: string, done: (health: Health) => void): Task<void> {

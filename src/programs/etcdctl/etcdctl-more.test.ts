@@ -164,8 +164,8 @@ test('snapshots: status in every format, a wrong hash, a copy of a data director
 test('check perf says what a slow disk does', () => {
   const { cluster, ctl } = setUp({ members: 1, keepEvents: false });
   cluster.world.machine('m1').setFsync(900);
-  const said = ctl('check perf');
-  expect(said).toMatch(
+  const output = ctl('check perf');
+  expect(output).toMatch(
     /^ 60 \/ 60 B.*m! 100\.00% 1m0s\nFAIL: Throughput too low: \d+ writes\/s\nSlowest request took too long: \d\.\d+s\n.*Stddev .*\nFAIL\n\? 1$/,
   );
   expect(ctl('get /etcdctl-check-perf/ --prefix --count-only -w fields')).toMatch(/"Count" : 0\n$/);

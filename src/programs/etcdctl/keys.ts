@@ -6,7 +6,7 @@ import { Failure, type Session } from './session.ts';
 import { fieldsHeader, fieldsKv, jsonHeader, jsonKv, simpleKv } from './values.ts';
 
 /** The words of one command: of the command line, or of a line of a transaction. */
-export interface Words {
+export interface CommandLine {
   readonly args: readonly string[];
   readonly flags: Flags;
 }
@@ -16,7 +16,7 @@ export function prefixEnd(prefix: string): string {
   return prefix.slice(0, -1) + String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1);
 }
 
-export function rangeOf({ args, flags }: Words, command: string): { key: string; rangeEnd?: string } {
+export function rangeOf({ args, flags }: CommandLine, command: string): { key: string; rangeEnd?: string } {
   if (flags.bool('prefix') && flags.bool('from-key'))
     throw new Failure('`--prefix` and `--from-key` cannot be set at the same time, choose one', 128);
   if (args.length === 0) throw new Failure(`${command} command needs one argument as key and an optional argument as range_end`, 128);
@@ -33,7 +33,7 @@ const isOn = (flags: Flags, name: string): boolean => flags.get(name) !== undefi
 // ---------------------------------------------------------------- put
 
 /** Pass `value` if it is not among the arguments. */
-export function putRequest({ args, flags }: Words, value = args[1]): PutRequest {
+export function putRequest({ args, flags }: CommandLine, value = args[1]): PutRequest {
   const key = args[0];
   const ignoreValue = flags.bool('ignore-value');
   if (key === undefined || (value === undefined && !ignoreValue))
@@ -73,7 +73,7 @@ export function printPut(session: Session, answer: PutResponse): void {
 
 // ---------------------------------------------------------------- get
 
-export function getRequest(words: Words): RangeRequest {
+export function getRequest(words: CommandLine): RangeRequest {
   const { flags } = words;
   const keysOnly = flags.bool('keys-only');
   const countOnly = flags.bool('count-only');
@@ -129,7 +129,7 @@ export function printGet(session: Session, answer: RangeResponse): void {
 
 // ---------------------------------------------------------------- del, compact
 
-export function deleteRequest(words: Words): DeleteRangeRequest {
+export function deleteRequest(words: CommandLine): DeleteRangeRequest {
   return { ...rangeOf(words, 'del'), prevKv: words.flags.bool('prev-kv') };
 }
 

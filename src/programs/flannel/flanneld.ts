@@ -113,8 +113,8 @@ const flanneld: Program = {
     const agent = new Agent(host as PrivilegedHost);
     host.tasks.spawn('flannel', agent.run());
     return yield* serveTasks(host, port === 0 ? [] : [port], function* ({ path }) {
-      const isWell = path === '/healthz' || (path === '/readyz' && agent.isReady);
-      return { status: isWell ? 200 : 503, headers: { 'content-type': 'text/plain' }, body: isWell ? 'flanneld is running\n' : '' };
+      const isHealthy = path === '/healthz' || (path === '/readyz' && agent.isReady);
+      return { status: isHealthy ? 200 : 503, headers: { 'content-type': 'text/plain' }, body: isHealthy ? 'flanneld is running\n' : '' };
     });
   },
 };

@@ -28,7 +28,7 @@ export function createGateway(inbox: GatewayInbox): Program {
   };
 }
 
-const mostClients = 100;
+const maxClients = 100;
 
 /** One connection per client certificate, as separate external clients would have. */
 class Clients {
@@ -41,11 +41,11 @@ class Clients {
     this.config = config;
   }
 
-  showing(certificate: string | undefined): HttpClient {
+  forCertificate(certificate: string | undefined): HttpClient {
     const key = certificate ?? '';
     const known = this.open.get(key);
     if (known !== undefined) return known;
-    if (this.open.size >= mostClients) this.drop(this.open.keys().next().value as string);
+    if (this.open.size >= maxClients) this.drop(this.open.keys().next().value as string);
     const { server, tls } = this.config;
     const client = new HttpClient(this.host, server.replace(/^https?:\/\//, ''), {
       tls: { ...(tls.trust === undefined ? {} : { trust: tls.trust }), ...this.identity(certificate) },
@@ -81,7 +81,10 @@ function* serve(host: Host, clients: Clients, outside: ExternalRequest): Task<vo
     ...(command === undefined ? {} : { command }),
   });
   try {
-    const opened = yield* host.tasks.race<HttpStream | 'hung up'>(clients.showing(outside.certificate).open(request), hangUp(upstream));
+    const opened = yield* host.tasks.race<HttpStream | 'hung up'>(
+      clients.forCertificate(outside.certificate).open(request),
+      hangUp(upstream),
+    );
     if (opened.index === 1) return;
     const stream = opened.value as HttpStream;
     // A short stream may already be closed and still have frames to read.
@@ -126,9 +129,9 @@ function* pumpUp(upstream: Mailbox<unknown>, stream: HttpStream, clients: Client
       stream.close();
       return;
     }
-    if (isShown(frame)) stream.send(finishedWith(clients.identity(frame.shown).own), 'TLS finished');
+    if (isCertificateFrame(frame)) stream.send(finishedWith(clients.identity(frame.shown).own), 'TLS finished');
     else stream.send(frame);
   }
 }
 
-const isShown = (frame: unknown): frame is ShownCertificate => typeof frame === 'object' && frame !== null && 'shown' in frame;
+const isCertificateFrame = (frame: unknown): frame is ShownCertificate => typeof frame === 'object' && frame !== null && 'shown' in frame;

@@ -66,9 +66,9 @@ export function contentOf(image: KnownImage, tag: string, digest: string): Image
 
 /** Content for an unknown image. The layers derive from the digest, so they are the same on every node and in every run. */
 export function inventContent(digest: string): ImageContent & { readonly layers: readonly Layer[] } {
-  const dice = [...digest.slice(-16)].map((digit) => parseInt(digit, 16));
-  const layers = Array.from({ length: 3 + ((dice[0] as number) % 5) }, (_, at) => {
-    const size = ((dice[at + 1] as number) * 16 + (dice[at + 2] as number)) / 255;
+  const digits = [...digest.slice(-16)].map((digit) => parseInt(digit, 16));
+  const layers = Array.from({ length: 3 + ((digits[0] as number) % 5) }, (_, at) => {
+    const size = ((digits[at + 1] as number) * 16 + (digits[at + 2] as number)) / 255;
     // The lowest layers are an operating system; those above hold less and less.
     return {
       digest: `sha256:${digest.slice(-(60 - at))}${'0'.repeat(4 + at)}`,

@@ -33,7 +33,7 @@ function isImageProgram(name: string): boolean {
 }
 
 /** The simulated program for `name` in an image; undefined when the image has none of that name but may hold an ordinary tool. */
-export function findHeldProgram(image: Pick<ImageContent, 'programs' | 'isStandIn'>, name: string): string | undefined {
+export function findImageProgram(image: Pick<ImageContent, 'programs' | 'isStandIn'>, name: string): string | undefined {
   const own = image.programs !== undefined && Object.hasOwn(image.programs, name) ? image.programs[name] : undefined;
   if (own !== undefined || image.isStandIn !== true) return own;
   return isImageProgram(name) ? imageProgram(name) : standIn;

@@ -229,11 +229,11 @@ describe('pods', () => {
       const resized = function* (from: readonly object[], to: readonly object[]): Task<string> {
         yield* client.create(pods, 'default', pod('a', { containers: from }));
         const { metadata } = yield* client.get<Any>(pods, 'default', 'a');
-        const said = yield* verdict(() =>
+        const output = yield* verdict(() =>
           client.subresource('PUT', pods, 'default', 'a', 'resize', pod('a', { containers: to }, metadata)),
         );
         yield* client.delete(pods, 'default', 'a', { gracePeriodSeconds: 0 });
-        return said.replace('Pod "a" is invalid: ', '').split('\n')[0] ?? '';
+        return output.replace('Pod "a" is invalid: ', '').split('\n')[0] ?? '';
       };
       const some = { requests: { cpu: '20m' } };
       const equal = { requests: { cpu: '20m', memory: '35Mi' }, limits: { cpu: '20m', memory: '35Mi' } };

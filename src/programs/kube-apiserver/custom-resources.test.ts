@@ -292,7 +292,7 @@ describe('objects', () => {
 
   it('say what they are, and what version an update has seen', () => {
     const { run } = startTestApiserver();
-    const said = run(function* (client, host) {
+    const output = run(function* (client, host) {
       yield* establish(client, host);
       const path = '/apis/stable.example.com/v1/namespaces/default/crontabs';
       const made = yield* client.create<Any>(crontabs(), 'default', crontab('a', {}));
@@ -310,7 +310,7 @@ describe('objects', () => {
       for (const each of tries) answers.push(yield* verdict(each));
       return answers;
     });
-    expect(said).toEqual([
+    expect(output).toEqual([
       `the object provided is unrecognized (must be of type CronTab): Object 'Kind' is missing in '{"metadata":{"name":"b"}}' ({"metadata":{"name":"b"}})`,
       'Gadget.stable.example.com "b" is invalid: kind: Invalid value: "Gadget": must be CronTab',
       'crontabs.stable.example.com "a" is invalid: metadata.resourceVersion: Invalid value: 0: must be specified for an update',

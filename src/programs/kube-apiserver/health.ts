@@ -93,7 +93,7 @@ export function etcdCheck(host: Host, etcd: EtcdClient): () => Task<string | und
   };
 }
 
-export const fine = (name: string): Check => ({
+export const alwaysHealthy = (name: string): Check => ({
   name,
   run: () => undefined,
 });
@@ -149,8 +149,17 @@ export function makeChecks(parts: {
     name: 'shutdown',
     run: () => (parts.stopping() ? 'process is shutting down' : undefined),
   };
-  const tail = [fine('autoregister-completion'), hook('apiservice-openapi-controller'), hook('apiservice-openapiv3-controller')];
-  const live = [fine('ping'), fine('log'), etcd, ...hooks.map(hook), ...tail];
-  const ready = [fine('ping'), fine('log'), etcd, { ...etcd, name: 'etcd-readiness' }, informers, ...hooks.map(hook), ...tail, shutdown];
+  const tail = [alwaysHealthy('autoregister-completion'), hook('apiservice-openapi-controller'), hook('apiservice-openapiv3-controller')];
+  const live = [alwaysHealthy('ping'), alwaysHealthy('log'), etcd, ...hooks.map(hook), ...tail];
+  const ready = [
+    alwaysHealthy('ping'),
+    alwaysHealthy('log'),
+    etcd,
+    { ...etcd, name: 'etcd-readiness' },
+    informers,
+    ...hooks.map(hook),
+    ...tail,
+    shutdown,
+  ];
   return { healthz: live, livez: live, readyz: ready };
 }

@@ -30,7 +30,7 @@ import { keepDanglingConditions } from './flow-control/dangling.ts';
 import { FlowControl } from './flow-control/flow-control.ts';
 import { ApiHandler } from './handlers/api-handler.ts';
 import { ComponentStatuses } from './handlers/component-status.ts';
-import { CoreAnswers } from './handlers/core-answers.ts';
+import { CoreHandlers } from './handlers/core-handlers.ts';
 import { ListWatch } from './handlers/list-watch.ts';
 import { NonResource } from './handlers/non-resource.ts';
 import { answerOwnPath } from './handlers/own-paths.ts';
@@ -45,7 +45,7 @@ import { RoleGuard } from './rbac/role-guard.ts';
 import type { KindHooks } from './registry/kind-hooks.ts';
 import { ResourceTable } from './registry/resources.ts';
 import { RestStore } from './registry/rest-store.ts';
-import { signedByAsker } from './registry/signing-requests.ts';
+import { withRequester } from './registry/signing-requests.ts';
 import { ServiceAddresses } from './registry/service-addresses.ts';
 import { Authenticator } from './stages/authenticate.ts';
 import { Authorizer } from './stages/authorize.ts';
@@ -173,11 +173,11 @@ function createServer(
   hooks.set('mutatingadmissionpolicies', { validate: mutatingPolicyProblems });
   for (const prefix of ['validatingwebhookconfigurations', 'mutatingwebhookconfigurations'])
     hooks.set(prefix, { validate: webhookProblems });
-  hooks.set('certificatesigningrequests', { prepare: signedByAsker });
+  hooks.set('certificatesigningrequests', { prepare: withRequester });
   const listWatch = new ListWatch({ host, storage, watchCaches, hub });
   const handler = new ApiHandler({ host, table, store, listWatch });
   handler.add(
-    new CoreAnswers({
+    new CoreHandlers({
       host,
       table,
       store,
@@ -198,7 +198,7 @@ function createServer(
   const reconciler = config.endpointReconcilerType === 'none' ? undefined : new EndpointReconciler(host, config, etcd, loopback);
   let stopping = false;
   const needed = [
-    ...admission.needs,
+    ...admission.requiredCollections,
     definitionsPrefix,
     apiServicesPrefix,
     'services/specs',

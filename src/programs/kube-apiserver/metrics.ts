@@ -29,8 +29,8 @@ export function apiserverMetrics(
     ...processFamilies(host, startedMs),
     ...(version === undefined ? [] : [buildFamily(version)]),
     ...requestFamilies(pipeline),
-    inflightFamily(pipeline.underWay),
-    ...(flowControl === undefined ? [] : flowFamilies(flowControl, pipeline.underWay)),
+    inflightFamily(pipeline.inFlightRequests),
+    ...(flowControl === undefined ? [] : flowFamilies(flowControl, pipeline.inFlightRequests)),
     ...objectFamilies(hub, table),
     etcdFamily(etcd, table),
   ];
@@ -54,11 +54,11 @@ function requestFamilies({ answered }: Pipeline): readonly Family[] {
     if (resource === '') scope = '';
     else if (verb === 'create' || collection === '') scope = 'resource';
     else scope = collection;
-    let said: string;
-    if (connecting.has(subresource)) said = 'CONNECT';
-    else if (how === 'apply') said = 'APPLY';
-    else said = verbs[verb] ?? verb.toUpperCase();
-    const about = [resource === '' ? '' : 'apiserver', dryRun, group, resource, scope, subresource, said, version].join('\n');
+    let verbLabel: string;
+    if (connecting.has(subresource)) verbLabel = 'CONNECT';
+    else if (how === 'apply') verbLabel = 'APPLY';
+    else verbLabel = verbs[verb] ?? verb.toUpperCase();
+    const about = [resource === '' ? '' : 'apiserver', dryRun, group, resource, scope, subresource, verbLabel, version].join('\n');
     total.add(`${code}\n${about}`, countUpTo(Infinity, measured.counts));
     // Streams are excluded from the latency histogram.
     if (verb !== 'watch' && !connecting.has(subresource)) seconds.merge(measured, about);
@@ -82,9 +82,10 @@ function requestFamilies({ answered }: Pipeline): readonly Family[] {
 
 const isLong = ({ info }: RequestContext): boolean => info.verb === 'watch' || connecting.has(info.subresource);
 
-function inflightFamily(underWay: ReadonlySet<RequestContext>): Family {
+function inflightFamily(inFlightRequests: ReadonlySet<RequestContext>): Family {
   const now = { mutating: 0, readOnly: 0 };
-  for (const passage of underWay) if (!isLong(passage)) now[['get', 'list'].includes(passage.info.verb) ? 'readOnly' : 'mutating']++;
+  for (const passage of inFlightRequests)
+    if (!isLong(passage)) now[['get', 'list'].includes(passage.info.verb) ? 'readOnly' : 'mutating']++;
   return family(
     'gauge',
     'apiserver_current_inflight_requests',
@@ -95,7 +96,7 @@ function inflightFamily(underWay: ReadonlySet<RequestContext>): Family {
 
 // ---------------------------------------------------------------- priority and fairness
 
-function flowFamilies(flowControl: FlowControl, underWay: ReadonlySet<RequestContext>): readonly Family[] {
+function flowFamilies(flowControl: FlowControl, inFlightRequests: ReadonlySet<RequestContext>): readonly Family[] {
   const dispatched = new Counter();
   const rejected = new Counter();
   for (const [key, times] of flowControl.admissions.counts) {
@@ -105,7 +106,7 @@ function flowFamilies(flowControl: FlowControl, underWay: ReadonlySet<RequestCon
   }
   const requests = new Counter();
   const seats = new Counter();
-  for (const { seated } of underWay) {
+  for (const { seated } of inFlightRequests) {
     if (seated === undefined) continue;
     const key = `${seated.schema.metadata.name}\n${seated.level.shape.name}`;
     requests.add(key);

@@ -13,7 +13,7 @@ import type { ApiserverEvent } from './events.ts';
 import type { FlowControl, FlowDecision } from './flow-control/flow-control.ts';
 import type { AggregationProxy } from './aggregation/proxy.ts';
 import type { ApiHandler } from './handlers/api-handler.ts';
-import { formOfRefusal, respond, type Form } from './handlers/negotiate.ts';
+import { errorFormat, respond, type ResponseFormat } from './handlers/negotiate.ts';
 import type { NonResource } from './handlers/non-resource.ts';
 import { createApiRequest } from './registry/request.ts';
 import type { ResourceTable } from './registry/resources.ts';
@@ -56,7 +56,7 @@ export class Pipeline {
   private readonly host: Host;
   /** Latency in seconds of requests that were admitted or timed out in a queue. See metrics.ts. */
   readonly answered = new Histogram((bucket) => latencyBounds[bucket] ?? Infinity);
-  readonly underWay = new Set<RequestContext>();
+  readonly inFlightRequests = new Set<RequestContext>();
 
   constructor(parts: PipelineParts) {
     this.parts = parts;
@@ -87,13 +87,13 @@ export class Pipeline {
       seated: undefined,
       warnings: [],
     };
-    this.underWay.add(context);
+    this.inFlightRequests.add(context);
     try {
       return this.answer(context, yield* this.pass(context, peer));
     } catch (error) {
       return this.answer(context, this.refuse(context, error));
     } finally {
-      this.underWay.delete(context);
+      this.inFlightRequests.delete(context);
       // Release the seats even if the client has disconnected.
       if (context.seated !== undefined) this.parts.flowControl?.leave(context.seated);
     }
@@ -241,7 +241,7 @@ export class Pipeline {
       reason: refusal.reason,
       message: refusal.message,
     });
-    return refusalResponse(refusal.status, formOfRefusal(http.headers['accept']), warnings);
+    return refusalResponse(refusal.status, errorFormat(http.headers['accept']), warnings);
   }
 }
 
@@ -278,7 +278,7 @@ function stageOf(code: number): Stage {
   return 'store';
 }
 
-function refusalResponse(status: Status, form: Form, warnings: readonly string[]): HttpResponse {
+function refusalResponse(status: Status, form: ResponseFormat, warnings: readonly string[]): HttpResponse {
   const response = respond(status.code ?? 500, status, form, warnings);
   const wait = status.details?.retryAfterSeconds;
   return wait === undefined || wait === 0 ? response : { ...response, headers: { ...response.headers, 'retry-after': String(wait) } };

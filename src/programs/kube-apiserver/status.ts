@@ -24,43 +24,48 @@ function failure(code: number, reason: string, message: string, details?: Status
   });
 }
 
-const about = ({ group, resource }: ResourceName, name?: string): NonNullable<Status['details']> => ({
+const statusDetails = ({ group, resource }: ResourceName, name?: string): NonNullable<Status['details']> => ({
   ...(name === undefined || name === '' ? {} : { name }),
   ...(group === '' ? {} : { group }),
   kind: resource,
 });
 
 export const notFound = (of: ResourceName, name: string): ApiError =>
-  failure(404, 'NotFound', `${qualified(of)} "${name}" not found`, about(of, name));
+  failure(404, 'NotFound', `${qualified(of)} "${name}" not found`, statusDetails(of, name));
 export const alreadyExists = (of: ResourceName, name: string, isGoing = false): ApiError =>
-  failure(409, 'AlreadyExists', `${isGoing ? 'object is being deleted: ' : ''}${qualified(of)} "${name}" already exists`, about(of, name));
+  failure(
+    409,
+    'AlreadyExists',
+    `${isGoing ? 'object is being deleted: ' : ''}${qualified(of)} "${name}" already exists`,
+    statusDetails(of, name),
+  );
 /** Generated names collided again and again. */
 export const generateNameConflict = (of: ResourceName, name: string): ApiError =>
   failure(
     409,
     'AlreadyExists',
     `${qualified(of)} "${name}" already exists, the server was not able to generate a unique name for the object`,
-    { ...about(of, name), retryAfterSeconds: 1 },
+    { ...statusDetails(of, name), retryAfterSeconds: 1 },
   );
 export const conflict = (
   of: ResourceName,
   name: string,
   why = 'the object has been modified; please apply your changes to the latest version and try again',
-): ApiError => failure(409, 'Conflict', `Operation cannot be fulfilled on ${qualified(of)} "${name}": ${why}`, about(of, name));
+): ApiError => failure(409, 'Conflict', `Operation cannot be fulfilled on ${qualified(of)} "${name}": ${why}`, statusDetails(of, name));
 export const forbidden = (of: ResourceName, name: string, why: string): ApiError => {
   const subject = name === '' ? qualified(of) : `${qualified(of)} "${name}"`;
-  return failure(403, 'Forbidden', qualified(of) === '' ? `forbidden: ${why}` : `${subject} is forbidden: ${why}`, about(of, name));
+  return failure(403, 'Forbidden', qualified(of) === '' ? `forbidden: ${why}` : `${subject} is forbidden: ${why}`, statusDetails(of, name));
 };
 export const forbiddenPath = (why: string): ApiError => failure(403, 'Forbidden', `forbidden: ${why}`, {});
 export const unauthorized = (): ApiError => failure(401, 'Unauthorized', 'Unauthorized');
 export const badRequest = (message: string): ApiError => failure(400, 'BadRequest', message);
 /** Custom resources have a handler of their own, and other words. */
 export const methodNotSupported = (of: ResourceName, verb: string): ApiError =>
-  failure(405, 'MethodNotAllowed', `${verb} is not supported on resources of kind "${qualified(of)}"`, about(of));
+  failure(405, 'MethodNotAllowed', `${verb} is not supported on resources of kind "${qualified(of)}"`, statusDetails(of));
 export const methodNotAllowed = (): ApiError =>
   failure(405, 'MethodNotAllowed', 'the server does not allow this method on the requested resource', {});
 export const definitionTerminating = (of: ResourceName, verb: string): ApiError =>
-  failure(405, 'MethodNotAllowed', `${verb} not allowed while custom resource definition is terminating`, about(of));
+  failure(405, 'MethodNotAllowed', `${verb} not allowed while custom resource definition is terminating`, statusDetails(of));
 export const resourceNotFound = (): ApiError => failure(404, 'NotFound', 'the server could not find the requested resource', {});
 export const tooLargeRequest = (message: string): ApiError => failure(413, 'RequestEntityTooLarge', `Request entity too large: ${message}`);
 export const notAcceptable = (accepted: string): ApiError =>
@@ -80,7 +85,7 @@ export const serverTimeout = (of: ResourceName, operation: string, retryAfterSec
     500,
     'ServerTimeout',
     `The ${operation} operation against ${qualified(of)} could not be completed at this time, please try again.`,
-    { ...about(of), name: operation, retryAfterSeconds },
+    { ...statusDetails(of), name: operation, retryAfterSeconds },
   );
 export const serviceUnavailable = (message: string): ApiError => failure(503, 'ServiceUnavailable', message);
 export const tooManyRequests = (message: string, retryAfterSeconds: number, causes?: NonNullable<Status['details']>['causes']): ApiError =>

@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { kubeControllerManager } from './main.ts';
-import { FakeCluster, type FakeRequest, type Loose } from './testing/fake-cluster.ts';
+import { FakeCluster, type FakeRequest, type AnyObject } from './testing/fake-cluster.ts';
 
 const folder = new URL('../../../../shared/reference/flows/', import.meta.url);
 if (!existsSync(folder)) console.log('../shared/reference/flows is absent: the comparison with recorded requests is skipped');
@@ -59,11 +59,11 @@ function cluster(graceFlag = '--node-monitor-grace-period=1h'): FakeCluster {
   return fake;
 }
 
-const service: Loose = {
+const service: AnyObject = {
   metadata: { name: 'web' },
   spec: { selector: { app: 'web' }, clusterIP: '10.96.0.20', ipFamilies: ['IPv4'], ports: [{ port: 80, protocol: 'TCP', targetPort: 80 }] },
 };
-const deployment = (replicas: number, image = 'nginx:1'): Loose => ({
+const deployment = (replicas: number, image = 'nginx:1'): AnyObject => ({
   metadata: { name: 'web', labels: { app: 'web' } },
   spec: {
     replicas,
@@ -166,7 +166,7 @@ describe.skipIf(!existsSync(folder))('requests that follow', () => {
     for (let second = 0; second < 400 && !evicted; second++) {
       beat();
       fake.run(1000);
-      evicted = fake.list('pods', 'default').some(({ metadata }: Loose) => metadata.deletionTimestamp !== undefined);
+      evicted = fake.list('pods', 'default').some(({ metadata }: AnyObject) => metadata.deletionTimestamp !== undefined);
     }
     const mine = (list: readonly string[]): Record<string, number> =>
       Object.fromEntries([...counts(list.filter((entry) => entry.startsWith('node ')))].sort());

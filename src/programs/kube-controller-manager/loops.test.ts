@@ -1,7 +1,7 @@
 // All controllers against a fake API server and kubelets: their reactions to changes, and the order of their requests.
 import { describe, expect, test } from 'vitest';
 import { kubeControllerManager } from './main.ts';
-import { FakeCluster, type Loose } from './testing/fake-cluster.ts';
+import { FakeCluster, type AnyObject } from './testing/fake-cluster.ts';
 
 const args = [
   '--use-service-account-credentials=true',
@@ -18,11 +18,11 @@ function cluster(nodes: readonly string[] = ['n1', 'n2', 'n3']): FakeCluster {
   return fake;
 }
 
-const template = (image: string): Loose => ({
+const template = (image: string): AnyObject => ({
   metadata: { labels: { app: 'web' } },
   spec: { nodeName: 'n1', containers: [{ name: 'c', image }] },
 });
-const deployment = (replicas: number, image = 'nginx:1', extra: Loose = {}): Loose => ({
+const deployment = (replicas: number, image = 'nginx:1', extra: AnyObject = {}): AnyObject => ({
   metadata: { name: 'web', labels: { app: 'web' } },
   spec: {
     replicas,
@@ -58,7 +58,7 @@ describe('deployment', () => {
       availableReplicas: 2,
       terminatingReplicas: 0,
     });
-    expect(status.conditions.map(({ type, status: is, reason, message }: Loose) => `${type}=${is} ${reason}: ${message}`)).toEqual([
+    expect(status.conditions.map(({ type, status: is, reason, message }: AnyObject) => `${type}=${is} ${reason}: ${message}`)).toEqual([
       'Available=True MinimumReplicasAvailable: Deployment has minimum availability.',
       `Progressing=True NewReplicaSetAvailable: ReplicaSet "${set?.metadata.name}" has successfully progressed.`,
     ]);
@@ -81,19 +81,20 @@ describe('deployment', () => {
       const pods = fake.list('pods', 'default');
       least = Math.min(
         least,
-        pods.filter(({ status, metadata }: Loose) => metadata.deletionTimestamp === undefined && status?.conditions?.[0]?.status === 'True')
-          .length,
+        pods.filter(
+          ({ status, metadata }: AnyObject) => metadata.deletionTimestamp === undefined && status?.conditions?.[0]?.status === 'True',
+        ).length,
       );
-      most = Math.max(most, pods.filter(({ metadata }: Loose) => metadata.deletionTimestamp === undefined).length);
+      most = Math.max(most, pods.filter(({ metadata }: AnyObject) => metadata.deletionTimestamp === undefined).length);
     }
     expect([least, most]).toEqual([3, 5]);
-    const images = fake.list('pods', 'default').map(({ spec }: Loose) => spec.containers[0].image);
+    const images = fake.list('pods', 'default').map(({ spec }: AnyObject) => spec.containers[0].image);
     expect(images).toEqual(['nginx:2', 'nginx:2', 'nginx:2', 'nginx:2']);
     fake.put('deployments', deployment(4, 'nginx:1'));
     fake.run(10_000);
     const sets = fake.list('replicasets', 'default');
     expect(sets).toHaveLength(2);
-    expect(sets.find(({ spec }: Loose) => spec.replicas === 4)?.metadata.annotations).toMatchObject({
+    expect(sets.find(({ spec }: AnyObject) => spec.replicas === 4)?.metadata.annotations).toMatchObject({
       'deployment.kubernetes.io/revision': '3',
       'deployment.kubernetes.io/revision-history': '1',
     });
@@ -107,7 +108,7 @@ describe('deployment', () => {
     fake.put('deployments', deployment(3, 'nginx:2', { progressDeadlineSeconds: 10 }));
     fake.run(30_000);
     const { status } = fake.get('deployments', 'default/web');
-    expect(status.conditions.find(({ type }: Loose) => type === 'Progressing')).toMatchObject({
+    expect(status.conditions.find(({ type }: AnyObject) => type === 'Progressing')).toMatchObject({
       status: 'False',
       reason: 'ProgressDeadlineExceeded',
     });
@@ -151,10 +152,10 @@ describe('deployment', () => {
     let both = false;
     for (let step = 0; step < 100; step++) {
       fake.run(50);
-      both ||= new Set(fake.list('pods', 'default').map(({ spec }: Loose) => spec.containers[0].image)).size > 1;
+      both ||= new Set(fake.list('pods', 'default').map(({ spec }: AnyObject) => spec.containers[0].image)).size > 1;
     }
     expect(both).toBe(false);
-    expect(fake.list('pods', 'default').map(({ spec }: Loose) => spec.containers[0].image)).toEqual(['nginx:2', 'nginx:2']);
+    expect(fake.list('pods', 'default').map(({ spec }: AnyObject) => spec.containers[0].image)).toEqual(['nginx:2', 'nginx:2']);
   });
 });
 
@@ -194,7 +195,7 @@ describe('services', () => {
     const slices = fake.list('endpointslices', 'default');
     expect(slices).toHaveLength(1);
     expect(slices[0]).toMatchObject({ addressType: 'IPv4', ports: [{ name: '', port: 8080, protocol: 'TCP' }] });
-    expect(slices[0].endpoints.map(({ conditions, nodeName }: Loose) => [conditions, nodeName])).toEqual(
+    expect(slices[0].endpoints.map(({ conditions, nodeName }: AnyObject) => [conditions, nodeName])).toEqual(
       Array(2).fill([{ ready: true, serving: true, terminating: false }, 'n1']),
     );
     expect(fake.get('endpoints', 'default/web').subsets[0].addresses).toHaveLength(2);
@@ -232,7 +233,7 @@ describe('services', () => {
 describe('nodes', () => {
   test('each gets a pod network; a silent one is declared so, tainted, and its pods are evicted after five minutes', () => {
     const fake = cluster(['n1', 'n2']);
-    expect(fake.list('nodes').map(({ spec }: Loose) => spec.podCIDR)).toEqual(['10.244.0.0/24', '10.244.1.0/24']);
+    expect(fake.list('nodes').map(({ spec }: AnyObject) => spec.podCIDR)).toEqual(['10.244.0.0/24', '10.244.1.0/24']);
     const beat = (): void => {
       // n2 lives on.
       fake.put('leases', {
@@ -266,9 +267,9 @@ describe('nodes', () => {
       beat();
       fake.run(1000);
       const node = fake.get('nodes', 'n1');
-      if (unknownAt === 0 && node.status.conditions.find(({ type }: Loose) => type === 'Ready').status === 'Unknown')
+      if (unknownAt === 0 && node.status.conditions.find(({ type }: AnyObject) => type === 'Ready').status === 'Unknown')
         unknownAt = fake.world.nowMs - from;
-      if (evictedAt === 0 && fake.list('pods', 'default').some(({ metadata }: Loose) => metadata.deletionTimestamp !== undefined))
+      if (evictedAt === 0 && fake.list('pods', 'default').some(({ metadata }: AnyObject) => metadata.deletionTimestamp !== undefined))
         evictedAt = fake.world.nowMs - from;
     }
     expect(unknownAt).toBeGreaterThanOrEqual(45_000);
@@ -286,7 +287,7 @@ describe('nodes', () => {
 describe('other workloads', () => {
   test('a DaemonSet runs on every node it fits, follows its template, and leaves nodes that repel it', () => {
     const fake = cluster();
-    const set = (image: string): Loose => ({
+    const set = (image: string): AnyObject => ({
       metadata: { name: 'agent' },
       spec: {
         selector: { matchLabels: { app: 'agent' } },
@@ -314,7 +315,7 @@ describe('other workloads', () => {
     };
     fake.put('daemonsets', set('a:1'));
     settle(3000);
-    expect(fake.list('pods', 'default').map(({ spec }: Loose) => spec.nodeName)).toEqual(['n1', 'n2', 'n3']);
+    expect(fake.list('pods', 'default').map(({ spec }: AnyObject) => spec.nodeName)).toEqual(['n1', 'n2', 'n3']);
     expect(fake.get('daemonsets', 'default/agent').status).toMatchObject({
       desiredNumberScheduled: 3,
       currentNumberScheduled: 3,
@@ -324,8 +325,8 @@ describe('other workloads', () => {
     });
     fake.put('daemonsets', set('a:2'));
     settle(10_000);
-    expect(fake.list('pods', 'default').map(({ spec }: Loose) => spec.containers[0].image)).toEqual(['a:2', 'a:2', 'a:2']);
-    expect(fake.list('controllerrevisions', 'default').map(({ revision }: Loose) => revision)).toEqual([1, 2]);
+    expect(fake.list('pods', 'default').map(({ spec }: AnyObject) => spec.containers[0].image)).toEqual(['a:2', 'a:2', 'a:2']);
+    expect(fake.list('controllerrevisions', 'default').map(({ revision }: AnyObject) => revision)).toEqual([1, 2]);
     fake.put('nodes', {
       ...fake.get('nodes', 'n3'),
       spec: { ...fake.get('nodes', 'n3').spec, taints: [{ key: 'dedicated', value: 'gpu', effect: 'NoExecute' }] },
@@ -336,7 +337,7 @@ describe('other workloads', () => {
 
   test('a StatefulSet starts in order, replaces by name, updates from the top, shrinks from the top', () => {
     const fake = cluster();
-    const set = (replicas: number, image: string): Loose => ({
+    const set = (replicas: number, image: string): AnyObject => ({
       metadata: { name: 'db' },
       spec: {
         serviceName: 'db',
@@ -353,7 +354,7 @@ describe('other workloads', () => {
       fake.run(50);
       const names = fake
         .list('pods', 'default')
-        .map(({ metadata }: Loose) => metadata.name)
+        .map(({ metadata }: AnyObject) => metadata.name)
         .join(' ');
       if (seen.at(-1) !== names) seen.push(names);
     }
@@ -370,22 +371,22 @@ describe('other workloads', () => {
     expect(
       fake
         .list('pods', 'default')
-        .map(({ metadata }: Loose) => metadata.name)
+        .map(({ metadata }: AnyObject) => metadata.name)
         .sort(),
     ).toEqual(['db-0', 'db-1', 'db-2']);
     fake.put('statefulsets', set(3, 'pg:2'));
     fake.run(10_000);
-    expect(fake.list('pods', 'default').map(({ spec }: Loose) => spec.containers[0].image)).toEqual(['pg:2', 'pg:2', 'pg:2']);
+    expect(fake.list('pods', 'default').map(({ spec }: AnyObject) => spec.containers[0].image)).toEqual(['pg:2', 'pg:2', 'pg:2']);
     const { status } = fake.get('statefulsets', 'default/db');
     expect(status.currentRevision).toBe(status.updateRevision);
     fake.put('statefulsets', set(1, 'pg:2'));
     fake.run(5000);
-    expect(fake.list('pods', 'default').map(({ metadata }: Loose) => metadata.name)).toEqual(['db-0']);
+    expect(fake.list('pods', 'default').map(({ metadata }: AnyObject) => metadata.name)).toEqual(['db-0']);
   });
 
   test('claims of a StatefulSet go with it, or with the pods that are too many, as its policy says', () => {
     const fake = cluster();
-    const set = (replicas: number, whenScaled: string): Loose => ({
+    const set = (replicas: number, whenScaled: string): AnyObject => ({
       metadata: { name: 'db' },
       spec: {
         replicas,
@@ -399,7 +400,7 @@ describe('other workloads', () => {
     const owners = (): string[] =>
       fake
         .list('persistentvolumeclaims', 'default')
-        .map(({ metadata }: Loose) => `${metadata.name} ${metadata.ownerReferences[0].kind}/${metadata.ownerReferences[0].name}`);
+        .map(({ metadata }: AnyObject) => `${metadata.name} ${metadata.ownerReferences[0].kind}/${metadata.ownerReferences[0].name}`);
     fake.put('statefulsets', set(3, 'Retain'));
     fake.run(3000);
     expect(owners()).toEqual(['data-db-0 StatefulSet/db', 'data-db-1 StatefulSet/db', 'data-db-2 StatefulSet/db']);
@@ -434,7 +435,7 @@ describe('other workloads', () => {
     expect(
       fake
         .list('pods', 'default')
-        .map(({ metadata }: Loose) => [metadata.annotations['batch.kubernetes.io/job-completion-index'], metadata.finalizers]),
+        .map(({ metadata }: AnyObject) => [metadata.annotations['batch.kubernetes.io/job-completion-index'], metadata.finalizers]),
     ).toEqual([
       ['0', ['batch.kubernetes.io/job-tracking']],
       ['1', ['batch.kubernetes.io/job-tracking']],
@@ -447,11 +448,11 @@ describe('other workloads', () => {
     }
     const { status } = fake.get('jobs', 'default/many');
     expect(status).toMatchObject({ succeeded: 3, completedIndexes: '0-2', ready: 0, terminating: 0 });
-    expect(status.conditions.map(({ type, reason }: Loose) => `${type} ${reason}`)).toEqual([
+    expect(status.conditions.map(({ type, reason }: AnyObject) => `${type} ${reason}`)).toEqual([
       'SuccessCriteriaMet CompletionsReached',
       'Complete CompletionsReached',
     ]);
-    expect(fake.list('pods', 'default').every(({ metadata }: Loose) => (metadata.finalizers ?? []).length === 0)).toBe(true);
+    expect(fake.list('pods', 'default').every(({ metadata }: AnyObject) => (metadata.finalizers ?? []).length === 0)).toBe(true);
     fake.put('cronjobs', {
       metadata: { name: 'tick' },
       spec: {
@@ -461,7 +462,9 @@ describe('other workloads', () => {
       },
     });
     fake.run(301_000);
-    expect(fake.list('jobs', 'default').map(({ metadata }: Loose) => metadata.name)).toContainEqual(expect.stringMatching(/^tick-\d+$/));
+    expect(fake.list('jobs', 'default').map(({ metadata }: AnyObject) => metadata.name)).toContainEqual(
+      expect.stringMatching(/^tick-\d+$/),
+    );
     expect(fake.get('cronjobs', 'default/tick').status.lastScheduleTime).toMatch(/:\d[05]:00Z$/);
   });
 
@@ -486,11 +489,11 @@ describe('other workloads', () => {
     fake.run(4000);
     const { status } = fake.get('jobs', 'default/late');
     expect(status).toMatchObject({ failed: 1, ready: 0, terminating: 0 });
-    expect(status.conditions.map(({ type, message }: Loose) => `${type}: ${message}`)).toEqual([
+    expect(status.conditions.map(({ type, message }: AnyObject) => `${type}: ${message}`)).toEqual([
       'FailureTarget: Job was active longer than specified deadline',
       'Failed: Job was active longer than specified deadline',
     ]);
-    expect(fake.told).toContain('UnexpectedJob: Saw a job that the controller did not create or forgot: late');
+    expect(fake.recordedEvents).toContain('UnexpectedJob: Saw a job that the controller did not create or forgot: late');
     fake.put('jobs', {
       metadata: { name: 'foreign' },
       spec: { completions: 1, parallelism: 1, managedBy: 'example.com/mine', selector: { matchLabels: labels }, template },

@@ -69,7 +69,7 @@ export const kubeProxy: Program = {
     let rules: readonly NatService[] = [];
     services.onChange(note);
     slices.onChange(({ type, object }) => {
-      if (type !== 'delete' && opens(object, rules)) changes.put('now');
+      if (type !== 'delete' && hasFirstEndpoints(object, rules)) changes.put('now');
       else note();
     });
     let syncedWallMs = host.clock.wallMs();
@@ -130,7 +130,7 @@ export const kubeProxy: Program = {
  * Whether these are a Service's first endpoints. Upstream delays those by up to a second too, but here they sync at once, because the
  * v1.36 conformance suite calls a webhook as soon as it sees its slice.
  */
-function opens({ metadata, endpoints }: EndpointSlice, rules: readonly NatService[]): boolean {
+function hasFirstEndpoints({ metadata, endpoints }: EndpointSlice, rules: readonly NatService[]): boolean {
   const service = `${metadata.namespace ?? ''}/${metadata.labels?.[serviceNameLabel] ?? ''}`;
   return (
     (endpoints ?? []).some(({ conditions }) => conditions?.ready !== false) &&

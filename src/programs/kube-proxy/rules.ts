@@ -95,11 +95,11 @@ export function changedNames(before: readonly NatService[], after: readonly NatS
     );
   const old = keyed(before);
   const names = new Set<string>();
-  for (const rule of after) if (old.get(`${rule.transport}/${rule.address}`) !== keyedOne(rule)) names.add(rule.name);
+  for (const rule of after) if (old.get(`${rule.transport}/${rule.address}`) !== ruleFingerprint(rule)) names.add(rule.name);
   const now = keyed(after);
   for (const rule of before) if (!now.has(`${rule.transport}/${rule.address}`)) names.add(rule.name);
   return [...names];
 }
 
-const keyedOne = (rule: NatService): string =>
+const ruleFingerprint = (rule: NatService): string =>
   `${rule.name} ${rule.backends.join(',')} ${rule.affinitySeconds ?? ''} ${rule.masquerade ?? ''}`;

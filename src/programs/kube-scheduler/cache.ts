@@ -16,7 +16,7 @@ export class SchedulerCache {
   private orderStale = false;
   private readonly placed = new Map<string, { info: PodInfo; node: string; assumed: boolean }>();
   /** Pods that name a node we do not know (yet). */
-  private readonly homeless = new Map<string, Map<string, PodInfo>>();
+  private readonly podsOfUnknownNodes = new Map<string, Map<string, PodInfo>>();
   private readonly groupIds = new Map<string, LabelGroup>();
   readonly images = new Map<string, ImageState>();
   /** How many pods have required anti-affinity, or any affinity: plugins skip their work while there is none. */
@@ -59,8 +59,8 @@ export class SchedulerCache {
       info = new NodeInfo(node);
       this.byName.set(name, info);
       this.enterZone(zoneOf(node), name);
-      for (const pod of this.homeless.get(name)?.values() ?? []) info.addPod(pod);
-      this.homeless.delete(name);
+      for (const pod of this.podsOfUnknownNodes.get(name)?.values() ?? []) info.addPod(pod);
+      this.podsOfUnknownNodes.delete(name);
     } else {
       const before = zoneOf(info.node);
       const after = zoneOf(node);
@@ -85,7 +85,7 @@ export class SchedulerCache {
     this.leaveZone(zoneOf(info.node), name);
     this.byName.delete(name);
     this.orderStale = true;
-    for (const pod of info.pods.values()) this.shelter(name, pod);
+    for (const pod of info.pods.values()) this.keepForUnknownNode(name, pod);
   }
 
   /** Counts the pod on the node at once, before the binding reaches the API server. */
@@ -138,7 +138,7 @@ export class SchedulerCache {
     this.antiAffinityPods += info.requiredAntiAffinity.length > 0 ? 1 : 0;
     const target = this.byName.get(node);
     if (target !== undefined) target.addPod(info);
-    else this.shelter(node, info);
+    else this.keepForUnknownNode(node, info);
   }
 
   private remove(uid: string): void {
@@ -148,12 +148,12 @@ export class SchedulerCache {
     this.affinityPods -= entry.info.hasAffinity ? 1 : 0;
     this.antiAffinityPods -= entry.info.requiredAntiAffinity.length > 0 ? 1 : 0;
     this.byName.get(entry.node)?.removePod(uid);
-    this.homeless.get(entry.node)?.delete(uid);
+    this.podsOfUnknownNodes.get(entry.node)?.delete(uid);
   }
 
-  private shelter(node: string, info: PodInfo): void {
-    let waiting = this.homeless.get(node);
-    if (waiting === undefined) this.homeless.set(node, (waiting = new Map()));
+  private keepForUnknownNode(node: string, info: PodInfo): void {
+    let waiting = this.podsOfUnknownNodes.get(node);
+    if (waiting === undefined) this.podsOfUnknownNodes.set(node, (waiting = new Map()));
     waiting.set(info.uid, info);
   }
 

@@ -41,7 +41,7 @@ export interface Outcome {
   readonly feasible: readonly NodeInfo[];
   readonly refused: ReadonlyMap<string, NodeRefused>;
   /** When a plugin ruled out all nodes, or all but some, before looking at each. */
-  readonly beforehand: NodeRefused | undefined;
+  readonly preFilterRefusal: NodeRefused | undefined;
   /** Filters as prepared, for preemption to try things with. */
   readonly filters: readonly PreparedFilter[];
   /** How many nodes were looked at: where the next cycle starts. */
@@ -76,7 +76,7 @@ export function decideFeasible(pod: PodInfo, view: ClusterView, nominations: Nom
     if (plugin.filter === undefined) continue;
     const prepared: Prepared<unknown> = plugin.filter.prepare(pod, view);
     if (prepared.kind === 'refuse')
-      return { feasible: [], refused, beforehand: { plugin: plugin.name, ...prepared.refusal }, filters, looked: 0 };
+      return { feasible: [], refused, preFilterRefusal: { plugin: plugin.name, ...prepared.refusal }, filters, looked: 0 };
     if (prepared.kind === 'skip') continue;
     filters.push({ plugin, state: prepared.state });
     if (prepared.only !== undefined) {
@@ -86,14 +86,14 @@ export function decideFeasible(pod: PodInfo, view: ClusterView, nominations: Nom
     }
   }
   const nodes = view.cache.nodes();
-  const beforehand =
+  const preFilterRefusal =
     only === undefined
       ? undefined
       : { plugin: narrowing[0] ?? '', reasons: [`node(s) didn't satisfy plugin(s) [${narrowing.join(' ')}]`], unresolvable: true };
   const nominated = pod.pod.status?.nominatedNodeName ?? '';
-  const promised = nominated === '' ? undefined : view.cache.node(nominated);
-  if (promised !== undefined && runFilters(filters, pod, promised, nominations) === undefined)
-    return { feasible: [promised], refused, beforehand, filters, looked: 0 };
+  const nominatedNode = nominated === '' ? undefined : view.cache.node(nominated);
+  if (nominatedNode !== undefined && runFilters(filters, pod, nominatedNode, nominations) === undefined)
+    return { feasible: [nominatedNode], refused, preFilterRefusal, filters, looked: 0 };
 
   const feasible: NodeInfo[] = [];
   const wanted = computeNodesToFind(nodes.length);
@@ -106,7 +106,7 @@ export function decideFeasible(pod: PodInfo, view: ClusterView, nominations: Nom
     if (refusal === undefined) feasible.push(node);
     else refused.set(node.name, refusal);
   }
-  return { feasible, refused, beforehand, filters, looked };
+  return { feasible, refused, preFilterRefusal, filters, looked };
 }
 
 /** The first refusal, also taking into account pods of at least this priority that were promised a place on the node. */
@@ -116,18 +116,18 @@ export function runFilters(
   node: NodeInfo,
   nominations: Nominations,
 ): NodeRefused | undefined {
-  const promised =
+  const nominatedNode =
     nominations.size === 0
       ? undefined
       : nominations.get(node.name)?.filter((other) => other.uid !== pod.uid && other.priority >= pod.priority);
-  if (promised !== undefined && promised.length > 0) {
-    const crowded = node.clone();
+  if (nominatedNode !== undefined && nominatedNode.length > 0) {
+    const withNominated = node.clone();
     let adjusted = filters;
-    for (const other of promised) {
-      crowded.addPod(other);
-      adjusted = adjustFilters(adjusted, pod, other, crowded, 1);
+    for (const other of nominatedNode) {
+      withNominated.addPod(other);
+      adjusted = adjustFilters(adjusted, pod, other, withNominated, 1);
     }
-    const refusal = check(adjusted, pod, crowded);
+    const refusal = check(adjusted, pod, withNominated);
     if (refusal !== undefined) return refusal;
   }
   return check(filters, pod, node);

@@ -67,7 +67,7 @@ export interface Plugin {
   // eslint-disable-next-line @typescript-eslint/no-explicit-any
   readonly score?: ScorePart<any>;
   /** A queueing hint: could this event make the pod, refused by this plugin, schedulable? */
-  readonly helps?: (event: ClusterEvent, pod: PodInfo) => boolean;
+  readonly queueingHint?: (event: ClusterEvent, pod: PodInfo) => boolean;
 }
 
 export const skip: Prepared<never> = { kind: 'skip' };

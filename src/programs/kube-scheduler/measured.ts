@@ -4,7 +4,7 @@ import { Histogram, doubling, Counter } from '../../wire/metrics.ts';
 export type AttemptResult = 'scheduled' | 'unschedulable' | 'error';
 
 /** Above it attempts are not told apart. */
-const mostLabelled = 15;
+const maxLabelled = 15;
 
 export class Measured {
   /** By result. */
@@ -26,7 +26,7 @@ export class Measured {
 
   placed(attempts: number, waitedMs: number): void {
     this.attemptsNeeded.observe(attempts);
-    this.waitSeconds.observe(waitedMs / 1000, attempts < mostLabelled ? String(attempts) : `${mostLabelled}+`);
+    this.waitSeconds.observe(waitedMs / 1000, attempts < maxLabelled ? String(attempts) : `${maxLabelled}+`);
   }
 
   preemption(victims: number): void {

@@ -5,14 +5,14 @@ import type { ClusterView } from './framework.ts';
 export function fitMessage(outcome: Outcome, view: ClusterView, afterwards: string): string {
   const total = view.cache.size;
   if (total === 0) return 'no nodes available to schedule pods';
-  const { refused, beforehand } = outcome;
+  const { refused, preFilterRefusal } = outcome;
   const counts = new Map<string, number>();
   for (const { reasons } of refused.values()) for (const reason of reasons) counts.set(reason, (counts.get(reason) ?? 0) + 1);
-  const allRefused = beforehand !== undefined && outcome.filters.every(({ plugin }) => plugin.name !== beforehand.plugin);
+  const allRefused = preFilterRefusal !== undefined && outcome.filters.every(({ plugin }) => plugin.name !== preFilterRefusal.plugin);
   let text = `0/${total} nodes are available:`;
   // After a refusal in PreFilter, the PostFilter of DynamicResources does not find its state, and that error ends the message.
-  if (allRefused) return `${text} ${beforehand.reasons.join(', ')}. not found`;
-  if (beforehand !== undefined && total > refused.size) counts.set(beforehand.reasons[0] ?? '', total - refused.size);
+  if (allRefused) return `${text} ${preFilterRefusal.reasons.join(', ')}. not found`;
+  if (preFilterRefusal !== undefined && total > refused.size) counts.set(preFilterRefusal.reasons[0] ?? '', total - refused.size);
   const histogram = histogramOf(counts);
   if (histogram !== '') text += ` ${histogram}.`;
   return afterwards === '' ? text : `${text} ${afterwards}`;

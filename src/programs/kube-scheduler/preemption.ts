@@ -26,7 +26,7 @@ interface Candidate {
 
 const notHelpful = 'Preemption is not helpful for scheduling';
 const noVictims = 'No preemption victims found for incoming pod';
-const nowhere: Nominations = new Map();
+const noNominations: Nominations = new Map();
 
 export function decidePreemption(
   pod: PodInfo,
@@ -92,7 +92,7 @@ function selectVictims(
   const reprieve = (other: PodInfo): boolean => {
     trial.addPod(other);
     const withOther = adjustFilters(adjusted, pod, other, trial, 1);
-    if (runFilters(withOther, pod, trial, nominations.size === 0 ? nowhere : nominations) === undefined) {
+    if (runFilters(withOther, pod, trial, nominations.size === 0 ? noNominations : nominations) === undefined) {
       adjusted = withOther;
       return true;
     }

@@ -21,7 +21,9 @@ const initialBackoffMs = 1000;
 export const maxBackoffMs = 10_000;
 export const flushAfterMs = 5 * 60_000;
 
-const helpers = new Map(plugins.filter(({ helps }) => helps !== undefined).map(({ name, helps }) => [name, helps]));
+const queueingHints = new Map(
+  plugins.filter(({ queueingHint }) => queueingHint !== undefined).map(({ name, queueingHint }) => [name, queueingHint]),
+);
 
 export class SchedulingQueue {
   /** Highest priority first, then oldest. */
@@ -99,9 +101,9 @@ export class SchedulingQueue {
   wake(event: ClusterEvent, nowMs: number, cause: number): number {
     let woken = 0;
     for (const entry of this.unschedulable.values()) {
-      let helped = entry.refusedBy.size === 0;
-      for (const name of entry.refusedBy) if (helpers.get(name)?.(event, entry.info) === true) helped = true;
-      if (!helped) continue;
+      let shouldRequeue = entry.refusedBy.size === 0;
+      for (const name of entry.refusedBy) if (queueingHints.get(name)?.(event, entry.info) === true) shouldRequeue = true;
+      if (!shouldRequeue) continue;
       this.unschedulable.delete(entry.info.uid);
       this.release(entry, nowMs, cause);
       woken++;

@@ -170,7 +170,7 @@ export class Scheduler {
     const message = fitMessage(outcome, this.view, preemption.node === '' ? postFilterMessage(preemption.message) : '');
     const refusedBy = new Set<string>();
     for (const { plugin } of outcome.refused.values()) refusedBy.add(plugin);
-    if (outcome.beforehand !== undefined) refusedBy.add(outcome.beforehand.plugin);
+    if (outcome.preFilterRefusal !== undefined) refusedBy.add(outcome.preFilterRefusal.plugin);
     const cause = this.decided({ info, node: '', outcome, message, nominated: preemption.node });
     this.host.trace.follow(cause);
     if (preemption.node !== '') this.nominate(info, preemption.node);
@@ -270,9 +270,9 @@ export class Scheduler {
   }): number {
     const filters: Record<string, NodeRefusal> = {};
     for (const [name, refusal] of found.outcome.refused) filters[name] = refusal;
-    const { beforehand } = found.outcome;
-    if (beforehand !== undefined)
-      for (const { name } of this.cache.nodes()) if (filters[name] === undefined && name !== found.node) filters[name] = beforehand;
+    const { preFilterRefusal } = found.outcome;
+    if (preFilterRefusal !== undefined)
+      for (const { name } of this.cache.nodes()) if (filters[name] === undefined && name !== found.node) filters[name] = preFilterRefusal;
     const decision: Decision = {
       atMs: this.host.clock.nowMs(),
       pod: found.info.key,
@@ -338,8 +338,8 @@ export class Scheduler {
       return;
     }
     const info = this.cache.describe(pod);
-    const promised = pod.status?.nominatedNodeName ?? '';
-    if (promised !== '') this.nominate(info, promised);
+    const nominatedNode = pod.status?.nominatedNodeName ?? '';
+    if (nominatedNode !== '') this.nominate(info, nominatedNode);
     this.queue.add(info, now, this.emit({ type: 'scheduler.queued', pod: info.key, queue: 'active', why: 'pod added' }));
     this.wakeup.set();
   }
@@ -367,16 +367,16 @@ export class Scheduler {
 
   private nominate(info: PodInfo, node: string): void {
     this.withdrawNomination(info.uid);
-    const promised = this.nominations.get(node);
-    if (promised === undefined) this.nominations.set(node, [info]);
-    else promised.push(info);
+    const nominatedNode = this.nominations.get(node);
+    if (nominatedNode === undefined) this.nominations.set(node, [info]);
+    else nominatedNode.push(info);
   }
 
   private withdrawNomination(uid: string): void {
-    for (const [node, promised] of this.nominations) {
-      const rest = promised.filter((info) => info.uid !== uid);
+    for (const [node, nominatedNode] of this.nominations) {
+      const rest = nominatedNode.filter((info) => info.uid !== uid);
       if (rest.length === 0) this.nominations.delete(node);
-      else if (rest.length < promised.length) this.nominations.set(node, rest);
+      else if (rest.length < nominatedNode.length) this.nominations.set(node, rest);
     }
   }
 

@@ -48,10 +48,15 @@ export interface CertificateSpec {
 }
 
 const serviceNames = ['kubernetes', 'kubernetes.default', 'kubernetes.default.svc', 'kubernetes.default.svc.cluster.local'];
-const both: readonly ('client auth' | 'server auth')[] = ['client auth', 'server auth'];
+const clientAndServerAuth: readonly ('client auth' | 'server auth')[] = ['client auth', 'server auth'];
 
 function etcdNames(_: ClusterPlan, machine: MachineIdentity): Names {
-  return { commonName: machine.name, usages: both, dnsNames: ['localhost', machine.name], ipAddresses: ['127.0.0.1', machine.address] };
+  return {
+    commonName: machine.name,
+    usages: clientAndServerAuth,
+    dnsNames: ['localhost', machine.name],
+    ipAddresses: ['127.0.0.1', machine.address],
+  };
 }
 
 const host = (endpoint: string): string => endpoint.slice(0, endpoint.lastIndexOf(':'));

@@ -26,7 +26,7 @@ export function* fetchPlan(api: ApiClient): Task<ClusterPlan> {
 
 export function* readPlan(context: Context): Task<ClusterPlan> {
   try {
-    context.say('[config] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...');
+    context.print('[config] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...');
     return yield* fetchPlan(context.api());
   } catch (error) {
     if (!(error instanceof NetworkError) && !isApiError(error) && !(error instanceof Failure)) throw error;

@@ -63,7 +63,7 @@ export class Context {
     return packageVersion(this.host.disk, 'kubeadm');
   }
 
-  say(text: string): void {
+  print(text: string): void {
     this.host.output.write(`${text}\n`);
   }
 

@@ -62,12 +62,12 @@ export const firstBoot: Program = {
   },
 };
 
-const patienceMs = 60_000;
+const timeoutMs = 60_000;
 
 /** Waits until `count` nodes are Ready, but at most a minute, so that a late node does not block DNS. */
 function* waitForNodes(context: Context, api: ApiClient, count: number): Task<void> {
-  const untilMs = context.host.clock.nowMs() + patienceMs;
-  yield* context.waitFor('nodes', 2 * patienceMs, function* () {
+  const untilMs = context.host.clock.nowMs() + timeoutMs;
+  yield* context.waitFor('nodes', 2 * timeoutMs, function* () {
     const { items } = yield* api.list(nodesRef, '');
     return items.filter((node) => isConditionTrue((node as Node).status?.conditions, 'Ready')).length >= count ||
       context.host.clock.nowMs() >= untilMs

@@ -16,11 +16,11 @@ export function kubeletFlagsText(taints: readonly string[]): string {
 export function* startKubelet(context: Context, configuration: string, taints: readonly string[]): Task<void> {
   context.phase('kubelet-start');
   const { host } = context;
-  context.say(`[kubelet-start] Writing kubelet environment file with flags to file "${kubeletFlagsPath}"`);
-  context.say(`[kubelet-start] Writing kubelet configuration to file "${kubeletConfigPath}"`);
+  context.print(`[kubelet-start] Writing kubelet environment file with flags to file "${kubeletFlagsPath}"`);
+  context.print(`[kubelet-start] Writing kubelet configuration to file "${kubeletConfigPath}"`);
   host.disk.write(kubeletFlagsPath, kubeletFlagsText(taints));
   host.disk.write(kubeletConfigPath, configuration);
   yield* host.disk.sync('/var/lib/kubelet');
-  context.say('[kubelet-start] Starting the kubelet');
+  context.print('[kubelet-start] Starting the kubelet');
   host.os.control('kubelet', 'restart');
 }

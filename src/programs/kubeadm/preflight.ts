@@ -54,7 +54,7 @@ export const twoCores: Check = {
 /** Throws Failure with every problem that is not ignored. */
 export function preflight(context: Context, checks: readonly Check[]): void {
   context.phase('preflight');
-  context.say('[preflight] Running pre-flight checks');
+  context.print('[preflight] Running pre-flight checks');
   const ignored = context.flags.list('ignore-preflight-errors').map((each) => each.toLowerCase());
   const fatal: string[] = [];
   for (const { name, problem } of checks) {

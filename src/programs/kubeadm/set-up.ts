@@ -7,9 +7,9 @@ import type { Context } from './context.ts';
 import type { KubeadmEvent } from './events.ts';
 
 export const nodesRef: ResourceRef = { group: '', version: 'v1', resource: 'nodes' };
-const patienceMs = 300_000;
+const maxWaitMs = 300_000;
 
-export function* waitForControlPlane(context: Context, api: ApiClient, timeoutMs = patienceMs): Task<void> {
+export function* waitForControlPlane(context: Context, api: ApiClient, timeoutMs = maxWaitMs): Task<void> {
   context.phase('wait-control-plane');
   yield* context.waitFor('wait-control-plane', timeoutMs, function* () {
     return (yield* api.raw('GET', '/readyz')).status === 200 ? true : undefined;
@@ -19,7 +19,7 @@ export function* waitForControlPlane(context: Context, api: ApiClient, timeoutMs
 /** Creates the objects that do not exist yet. */
 export function* createObjects(context: Context, api: ApiClient, objects: readonly AddonObject[]): Task<void> {
   for (const each of objects)
-    yield* context.waitFor(`create ${each.object.kind} ${each.object.metadata.name}`, patienceMs, function* () {
+    yield* context.waitFor(`create ${each.object.kind} ${each.object.metadata.name}`, maxWaitMs, function* () {
       let created = true;
       try {
         yield* api.create(each.ref, each.namespace, each.object);
@@ -37,7 +37,7 @@ const controlPlaneLabels = { 'node-role.kubernetes.io/control-plane': '', 'node.
 export function* markControlPlane(context: Context, api: ApiClient, name: string, taint: boolean): Task<void> {
   context.phase('mark-control-plane');
   const spec = taint ? { spec: { taints: [{ key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' }] } } : {};
-  yield* context.waitFor(`mark node ${name}`, patienceMs, function* () {
+  yield* context.waitFor(`mark node ${name}`, maxWaitMs, function* () {
     yield* api.patch(nodesRef, '', name, 'application/strategic-merge-patch+json', { metadata: { labels: controlPlaneLabels }, ...spec });
     return true;
   });

@@ -97,14 +97,14 @@ export function* uploadCertificates(context: Context, api: ApiClient, key: strin
   }
   yield* api.create(secretsRef, 'kube-system', { apiVersion: 'v1', kind: 'Secret', metadata, data } as unknown as ApiObject);
   yield* createObjects(context, api, readableBy('kubeadm:kubeadm-certs', 'secrets', [secretName], [group(nodeTokenGroup)]));
-  context.say('[upload-certs] Storing the certificates in Secret "kubeadm-certs" in the "kube-system" Namespace');
-  context.say('[upload-certs] Using certificate key:');
-  context.say(key);
+  context.print('[upload-certs] Storing the certificates in Secret "kubeadm-certs" in the "kube-system" Namespace');
+  context.print('[upload-certs] Using certificate key:');
+  context.print(key);
 }
 
 export function* downloadCertificates(context: Context, api: ApiClient, key: string): Task<void> {
   context.phase('download-certs');
-  context.say('[download-certs] Downloading the certificates in Secret "kubeadm-certs" in the "kube-system" Namespace');
+  context.print('[download-certs] Downloading the certificates in Secret "kubeadm-certs" in the "kube-system" Namespace');
   let secret: ApiObject & { readonly data?: Readonly<Record<string, string>> };
   try {
     secret = yield* api.get(secretsRef, 'kube-system', secretName);

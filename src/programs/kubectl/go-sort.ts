@@ -21,8 +21,8 @@ class GoSort<T> {
     for (let j = at; j > low && this.less(j, j - 1); j--) this.swap(j, j - 1);
   }
 
-  sort(from: number, to: number, patience: number): void {
-    let [low, high, limit, balanced, partitioned] = [from, to, patience, true, true];
+  sort(from: number, to: number, depthLimit: number): void {
+    let [low, high, limit, balanced, partitioned] = [from, to, depthLimit, true, true];
     for (;;) {
       const length = high - low;
       if (length <= 12) {

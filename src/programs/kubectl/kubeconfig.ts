@@ -62,7 +62,7 @@ export function readKubeconfig(host: Pick<Host, 'env' | 'disk'>, flags: ParsedFl
   else paths = [`${host.env['HOME'] ?? '/root'}/.kube/config`];
   const sources: { path: string; document: Fields }[] = [];
   for (const path of paths) {
-    const text = host.disk.readText(fromHere(host, path));
+    const text = host.disk.readText(absolutePath(host, path));
     if (text !== undefined) sources.push({ path, document: parseKubeconfig(path, text) });
     else if (explicit && !editing) throw new CommandError(`stat ${path}: no such file or directory`);
   }
@@ -75,7 +75,7 @@ export function readKubeconfig(host: Pick<Host, 'env' | 'disk'>, flags: ParsedFl
   };
 }
 
-const fromHere = (host: Pick<Host, 'env'>, path: string): string => (path.startsWith('/') ? path : `${host.env['PWD'] ?? ''}/${path}`);
+const absolutePath = (host: Pick<Host, 'env'>, path: string): string => (path.startsWith('/') ? path : `${host.env['PWD'] ?? ''}/${path}`);
 
 function parseKubeconfig(path: string, text: string): Fields {
   try {
@@ -163,7 +163,7 @@ export function writeKubeconfig(host: Pick<Host, 'env' | 'disk'>, file: Kubeconf
       change(path, { [list]: entriesOf(texts.get(path) ?? {}, list).filter((each) => each['name'] !== name) });
     }
   }
-  for (const path of touched) host.disk.write(fromHere(host, path), printYaml(canonical(texts.get(path) ?? {})));
+  for (const path of touched) host.disk.write(absolutePath(host, path), printYaml(canonical(texts.get(path) ?? {})));
 }
 
 const orders: Readonly<Record<List, readonly string[]>> = {
@@ -195,7 +195,7 @@ const orders: Readonly<Record<List, readonly string[]>> = {
   contexts: ['cluster', 'user', 'namespace'],
 };
 /** Fields that are written even when empty. */
-const always = new Set(['server', 'cluster', 'user']);
+const alwaysWritten = new Set(['server', 'cluster', 'user']);
 
 /** As Go writes it: entries by name, fields in the order of their structs, no empty ones but those that are always there. */
 export function canonical(document: Fields): Fields {
@@ -209,7 +209,7 @@ export function canonical(document: Fields): Fields {
       for (const field of [...orders[list], ...Object.keys(from)]) {
         const value = from[field];
         if (value !== '' && value !== false && value !== null && value !== undefined) fields[field] = value;
-        else if (always.has(field) && orders[list].includes(field)) fields[field] = '';
+        else if (alwaysWritten.has(field) && orders[list].includes(field)) fields[field] = '';
       }
       return { name: entry['name'], [innerOf[list]]: fields };
     });

@@ -24,7 +24,7 @@ export interface Terminal {
 }
 
 /** Optional capabilities of the host, such as an editor or internet access. */
-export interface Outside {
+export interface HostCapabilities {
   /** Lets the user edit a text. Returns the saved text, or undefined if the editor failed. */
   readonly edit?: (text: string, about: { readonly command: string; readonly what: string }) => Task<string | undefined>;
   /** The terminal on which this runs; absent, or without input, where there is none. */
@@ -66,7 +66,7 @@ export class Kubectl {
   readonly flags: ParsedFlags;
   /** `kubectl get`, for usage errors. */
   readonly commandPath: string;
-  readonly outside: Outside;
+  readonly outside: HostCapabilities;
   private readonly connect: Connect;
   private found: Target | undefined;
   private client: ApiClient | undefined;
@@ -75,7 +75,7 @@ export class Kubectl {
   /** Groups whose OpenAPI document was fetched by this run. */
   readonly openapiSeen = new Map<string, unknown>();
 
-  constructor(host: Host, flags: ParsedFlags, commandPath: string, connect: Connect, outside: Outside = {}) {
+  constructor(host: Host, flags: ParsedFlags, commandPath: string, connect: Connect, outside: HostCapabilities = {}) {
     this.host = host;
     this.flags = flags;
     this.commandPath = commandPath;

@@ -9,7 +9,7 @@ import { FlagError, flag, parseFlags } from './flags.ts';
 import type { FlagSpec, ParsedFlags } from './flags.ts';
 import { helpText } from './help.ts';
 import { Kubectl } from './kubectl.ts';
-import type { Connect, Outside } from './kubectl.ts';
+import type { Connect, HostCapabilities } from './kubectl.ts';
 import { suggestionsFor } from './suggest.ts';
 
 const helpFlag = flag.bool('help', 'help for the command', { short: 'h' });
@@ -63,7 +63,7 @@ export function locate(args: readonly string[]): Located {
   }
 }
 
-export function* runKubectl(host: Host, args: readonly string[], connect: Connect, outside: Outside = {}): Task<ExitCode> {
+export function* runKubectl(host: Host, args: readonly string[], connect: Connect, outside: HostCapabilities = {}): Task<ExitCode> {
   const asked = args[0] === 'help' ? args.slice(1) : args;
   const located = locate(asked);
   const { command, path } = located;
@@ -78,11 +78,11 @@ export function* runKubectl(host: Host, args: readonly string[], connect: Connec
       );
       return 0;
     }
-    const plugged =
+    const pluginExitCode =
       command === rootCommand && args.length > 0 && outside.runPlugin !== undefined
         ? yield* outside.runPlugin(host.env['PATH'] ?? '', args)
         : undefined;
-    if (plugged !== undefined) return plugged;
+    if (pluginExitCode !== undefined) return pluginExitCode;
     if (command === rootCommand && /^[^-]/.test(args[0] ?? '-')) throw unknownCommand(command, path, args);
     let flags: ParsedFlags;
     try {

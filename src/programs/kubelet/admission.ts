@@ -77,7 +77,7 @@ const safeSysctls = new Set([
 ]);
 
 /** Rejects a pod that this type of node cannot run, e.g. one for another OS. */
-function refuseForeign({ metadata, spec }: Pod, node: Node | undefined): Refusal | undefined {
+function rejectUnsupported({ metadata, spec }: Pod, node: Node | undefined): Refusal | undefined {
   const label = metadata.labels?.['kubernetes.io/os'];
   if (label !== undefined && node !== undefined && label !== node.metadata.labels?.['kubernetes.io/os'])
     return {
@@ -92,7 +92,7 @@ function refuseForeign({ metadata, spec }: Pod, node: Node | undefined): Refusal
 }
 
 export function decideAdmission({ pod, node, allocatable, others }: AdmissionInputs): Refusal | undefined {
-  const foreign = refuseForeign(pod, node);
+  const foreign = rejectUnsupported(pod, node);
   if (foreign !== undefined) return foreign;
   const maxPods = wholeValue(allocatable['pods'] ?? '110');
   if (others.length + 1 > maxPods) return outOf('pods', 1, others.length, maxPods);

@@ -18,7 +18,7 @@ import type { KubeletEvent } from './events.ts';
 
 const currentPairPath = '/var/lib/kubelet/pki/kubelet-client-current.pem';
 const requestsRef: ResourceRef = { group: 'certificates.k8s.io', version: 'v1', resource: 'certificatesigningrequests' };
-const lookEveryMs = 60_000;
+const checkEveryMs = 60_000;
 const exitAfterMs = 300_000;
 
 type SigningRequest = ApiObject & {
@@ -136,7 +136,7 @@ export class ClientCertificate {
     let share = 0.7 + 0.2 * random.next();
     let invalidSinceMs: number | undefined;
     for (;;) {
-      yield* clock.sleep(lookEveryMs);
+      yield* clock.sleep(checkEveryMs);
       const { notBeforeMs, notAfterMs } = this.#pair.certificate;
       const isValid = clock.wallMs() < notAfterMs;
       invalidSinceMs = isValid ? undefined : (invalidSinceMs ?? clock.nowMs());

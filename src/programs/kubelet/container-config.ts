@@ -132,9 +132,10 @@ export function wantsNonRoot(pod: Pod, container: Container): boolean {
 /** Throws ConfigError if runAsUser or the image's user (`imageUid`) is root. */
 export function requireNonRoot(pod: Pod, container: Container, imageUid: number): void {
   const { runAsUser } = securityOf(pod, container);
-  const who = `(pod: "${pod.metadata.name}_${pod.metadata.namespace ?? 'default'}(${pod.metadata.uid ?? ''})", container: ${container.name})`;
-  if (runAsUser === 0) throw new ConfigError(`container's runAsUser breaks non-root policy ${who}`);
-  if (runAsUser === undefined && imageUid === 0) throw new ConfigError(`container has runAsNonRoot and image will run as root ${who}`);
+  const containerText = `(pod: "${pod.metadata.name}_${pod.metadata.namespace ?? 'default'}(${pod.metadata.uid ?? ''})", container: ${container.name})`;
+  if (runAsUser === 0) throw new ConfigError(`container's runAsUser breaks non-root policy ${containerText}`);
+  if (runAsUser === undefined && imageUid === 0)
+    throw new ConfigError(`container has runAsNonRoot and image will run as root ${containerText}`);
 }
 
 /** The container's settings override the pod's. */

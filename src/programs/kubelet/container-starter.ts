@@ -38,7 +38,7 @@ export class ContainerStarter {
     const { uid, report } = this.#owner;
     const kubelet = this.#kubelet;
     const previous = latestContainer(kubelet.runtime.pod(uid), container.name);
-    if (this.#backsOff(container, previous)) return undefined;
+    if (this.#isInBackoff(container, previous)) return undefined;
     const problem = (yield* pullVolumes(kubelet, pod, container)) ?? (yield* kubelet.images.ensure(pod, container));
     if (problem !== undefined) {
       this.#keep(container, problem.reason, problem.message, problem.retryMs);
@@ -72,7 +72,7 @@ export class ContainerStarter {
   }
 
   /** Whether the container has to wait because it ended not long ago. */
-  #backsOff(container: Container, previous: ContainerStatus | undefined): boolean {
+  #isInBackoff(container: Container, previous: ContainerStatus | undefined): boolean {
     const { pod, uid } = this.#owner;
     if (previous?.state !== 'CONTAINER_EXITED' || this.#isCleanInit(container, previous)) return false;
     const key = `${container.name}_${container.image ?? ''}`;

@@ -22,7 +22,7 @@ interface Signal {
 }
 
 /** One pod's use of one resource, in bytes. */
-interface Use {
+interface PodUsage {
   readonly worker: PodWorker;
   readonly total: number;
   readonly byContainer: ReadonlyMap<string, number>;
@@ -114,7 +114,7 @@ export class EvictionManager {
   }
 
   /** The pods that may be evicted, with their use. */
-  #measure(resource: Resource, stats: readonly ContainerStats[]): Use[] {
+  #measure(resource: Resource, stats: readonly ContainerStats[]): PodUsage[] {
     const { workers, runtime, host } = this.#kubelet;
     const bytes = new Map(stats.map((each) => [each.id, resource === 'memory' ? each.memoryBytes : each.diskBytes]));
     return [...workers.values()]
@@ -139,7 +139,7 @@ export class EvictionManager {
     return hasEvicted;
   }
 
-  #findExceededLimit({ worker: { pod, uid }, total, byContainer }: Use): string | undefined {
+  #findExceededLimit({ worker: { pod, uid }, total, byContainer }: PodUsage): string | undefined {
     for (const { name, emptyDir } of pod.spec.volumes ?? []) {
       const limit = wholeValue(emptyDir?.sizeLimit ?? '0');
       if (limit > 0 && this.#kubelet.host.os.allocatedBytes(`${podFolder(uid)}/volumes/kubernetes.io~empty-dir/${name}`) > limit)
@@ -161,8 +161,8 @@ export class EvictionManager {
   /** Pods that use more than they request go first, among them those of lower priority, among them the one furthest above its request. */
   #evictOne({ resource, availableBytes, thresholdBytes }: Signal, stats: readonly ContainerStats[]): void {
     this.#kubelet.recordNode('Warning', 'EvictionThresholdMet', `Attempting to reclaim ${resource}`);
-    const excess = ({ worker, total }: Use): number => total - (podRequests(worker.pod)[resource] ?? 0);
-    const priority = ({ worker }: Use): number => worker.pod.spec.priority ?? 0;
+    const excess = ({ worker, total }: PodUsage): number => total - (podRequests(worker.pod)[resource] ?? 0);
+    const priority = ({ worker }: PodUsage): number => worker.pod.spec.priority ?? 0;
     const [victim] = this.#measure(resource, stats).sort(
       (a, b) => Number(excess(b) > 0) - Number(excess(a) > 0) || priority(a) - priority(b) || excess(b) - excess(a),
     );

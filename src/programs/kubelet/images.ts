@@ -115,7 +115,7 @@ export class Images {
     return yield* this.#pull(pod, container, image, name.canonical, key);
   }
 
-  *#takeTurn(): Task<void> {
+  *#acquirePullSlot(): Task<void> {
     if (this.#turns === undefined) {
       this.#turns = [];
       return;
@@ -129,13 +129,13 @@ export class Images {
     } finally {
       // A pod that is deleted while it waits leaves the line, or hands its turn on.
       if (!isMine) {
-        if (mine.isSet) this.#endTurn();
+        if (mine.isSet) this.#releasePullSlot();
         else this.#turns = this.#turns.filter((each) => each !== mine);
       }
     }
   }
 
-  #endTurn(): void {
+  #releasePullSlot(): void {
     const next = this.#turns?.shift();
     if (next === undefined) this.#turns = undefined;
     else next.set();
@@ -147,7 +147,7 @@ export class Images {
     this.#kubelet.record(pod, 'Normal', 'Pulling', `Pulling image "${image}"`, container.name);
     this.#host.trace.emit<KubeletEvent>({ type: 'kubelet.pulling', pod: podKey(pod), uid, container: container.name, image });
     // serializeImagePulls: one at a time.
-    if (this.#kubelet.config.serializeImagePulls) yield* this.#takeTurn();
+    if (this.#kubelet.config.serializeImagePulls) yield* this.#acquirePullSlot();
     const startedMs = this.#host.clock.nowMs();
     let imageRef: string;
     try {
@@ -170,7 +170,7 @@ export class Images {
       });
       return { reason: 'ErrImagePull', message: error.message, retryMs: 3000 + this.#host.random.below(2000) };
     } finally {
-      if (this.#kubelet.config.serializeImagePulls) this.#endTurn();
+      if (this.#kubelet.config.serializeImagePulls) this.#releasePullSlot();
     }
     const nowMs = this.#host.clock.nowMs();
     this.#present.add(canonical);

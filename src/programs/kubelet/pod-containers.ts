@@ -142,7 +142,7 @@ export class PodContainers {
     for (const { container, restart } of decision.resizes) {
       const status = latestContainer(this.#runtime, container.name);
       const wanted = runtimeResources(pod, container, this.#host.os.memoryBytes);
-      resources.carriedOut(container);
+      resources.recordApplied(container);
       if (status?.state !== 'CONTAINER_RUNNING' || wanted === undefined) continue;
       if (restart)
         yield* termination.kill({

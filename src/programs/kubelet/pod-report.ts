@@ -24,7 +24,7 @@ export interface ReportedPod {
 export class PodReport {
   readonly messages: TerminationMessages;
   readonly #kubelet: Kubelet;
-  readonly #about: ReportedPod;
+  readonly #subject: ReportedPod;
   /** Why containers do not run, by name. */
   readonly #waiting = new Map<string, { readonly reason: string; readonly message: string }>();
   /** Grows whenever something changes that only this report knows. */
@@ -36,7 +36,7 @@ export class PodReport {
 
   constructor(kubelet: Kubelet, about: ReportedPod) {
     this.#kubelet = kubelet;
-    this.#about = about;
+    this.#subject = about;
     this.messages = new TerminationMessages(kubelet.host.disk, about.uid);
   }
 
@@ -55,7 +55,7 @@ export class PodReport {
 
   /** Works the status out anew if anything it depends on has changed; a difference goes to the API server. */
   publish(): void {
-    const { pod, uid, probes, resources, isTerminated } = this.#about;
+    const { pod, uid, probes, resources, isTerminated } = this.#subject;
     const seen = this.#kubelet.runtime.pod(uid);
     const gates = pod.spec.readinessGates === undefined ? undefined : pod.status;
     const basis = [
@@ -108,7 +108,7 @@ export class PodReport {
 
   /** The pod has failed before it began. */
   reject(refusal: Refusal): void {
-    const { pod } = this.#about;
+    const { pod } = this.#subject;
     const { generation } = pod.metadata;
     const message = `Pod was rejected: ${refusal.message}`;
     this.fail({ reason: refusal.reason, message });
@@ -137,7 +137,7 @@ export class PodReport {
 
   /** Shows how far a resize has come; undefined: none is going on. */
   noteResize(condition: PodResources['condition']): void {
-    const { resources } = this.#about;
+    const { resources } = this.#subject;
     if (sameJson(resources.condition, condition)) return;
     resources.condition = condition;
     this.#version++;
@@ -146,7 +146,7 @@ export class PodReport {
 
   #set(status: PodStatus): void {
     this.#status = status;
-    const { pod, uid, source } = this.#about;
+    const { pod, uid, source } = this.#subject;
     const containers = (status.containerStatuses ?? []).map((each) => {
       let state: 'running' | 'terminated' | 'waiting' = 'waiting';
       if (each.state.running !== undefined) state = 'running';
@@ -176,7 +176,7 @@ export class PodReport {
     const {
       pod,
       resources: { condition },
-    } = this.#about;
+    } = this.#subject;
     const conditions = (status.conditions ?? []).filter(({ type }) => type !== 'PodResizePending' && type !== 'PodResizeInProgress');
     if (condition === undefined) return conditions.length === (status.conditions ?? []).length ? status : { ...status, conditions };
     const { generation } = pod.metadata;

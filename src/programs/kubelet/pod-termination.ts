@@ -10,7 +10,7 @@ import { RuntimeFailure } from './runtime-client.ts';
 import { containerNamed, isSidecar, podKey } from './types.ts';
 
 /** The minimum time between SIGTERM and SIGKILL, even if a preStop hook used up the grace period. */
-const leastSeconds = 2;
+const minSeconds = 2;
 
 export class PodTermination {
   /** How long the pod was given; undefined until its end is wanted. */
@@ -65,7 +65,7 @@ export class PodTermination {
       if (done !== undefined && !done.success) this.#kubelet.record(pod, 'Warning', 'FailedPreStopHook', `PreStopHook failed`, kill.name);
       left -= Math.floor((clock.nowMs() - startedMs) / 1000);
     }
-    const timeoutSeconds = graceSeconds === 0 ? 0 : Math.max(left, leastSeconds);
+    const timeoutSeconds = graceSeconds === 0 ? 0 : Math.max(left, minSeconds);
     yield* this.#kubelet.runtime.call(
       'RuntimeService/StopContainer',
       { containerId: kill.id, timeoutSeconds },
@@ -74,7 +74,7 @@ export class PodTermination {
   }
 
   /** Containers that are being ended are given less time than before. */
-  *hurry(timeoutSeconds: number): Task<void> {
+  *shortenStops(timeoutSeconds: number): Task<void> {
     for (const status of this.#runtime.containers) {
       if (status.state !== 'CONTAINER_RUNNING') continue;
       try {

@@ -95,7 +95,7 @@ export class PodWorker implements PodOwner, ReportedPod {
           ? (pod.spec.terminationGracePeriodSeconds ?? 30)
           : (pod.metadata.deletionGracePeriodSeconds ?? pod.spec.terminationGracePeriodSeconds ?? 30);
       const isShorter = this.termination.shorten(grace);
-      if (this.#phase === 'terminating' && isShorter) this.#host.tasks.spawn('sooner', this.termination.hurry(grace));
+      if (this.#phase === 'terminating' && isShorter) this.#host.tasks.spawn('sooner', this.termination.shortenStops(grace));
       this.#end();
       this.wake();
       return;
@@ -114,7 +114,7 @@ export class PodWorker implements PodOwner, ReportedPod {
     this.#kubelet.record(this.pod, 'Warning', 'Evicted', message);
     this.report.fail({ reason: 'Evicted', message }, isDisruption);
     this.termination.shorten(1);
-    if (this.#phase === 'terminating') this.#host.tasks.spawn('sooner', this.termination.hurry(1));
+    if (this.#phase === 'terminating') this.#host.tasks.spawn('sooner', this.termination.shortenStops(1));
     this.#end();
   }
 
@@ -129,7 +129,7 @@ export class PodWorker implements PodOwner, ReportedPod {
   }
 
   onRuntimeChange(event: ContainerEvent | undefined): void {
-    if (event?.type === 'STOPPED' && event.container !== undefined) this.#noteDeath(event.container);
+    if (event?.type === 'STOPPED' && event.container !== undefined) this.#onContainerExit(event.container);
     if (this.#isRejected || event?.type === 'CREATED' || event?.type === 'DELETED') return;
     if (event?.type === 'STARTED' && event.container !== undefined) {
       const container = containerNamed(this.pod, event.container.metadata.name);
@@ -141,7 +141,7 @@ export class PodWorker implements PodOwner, ReportedPod {
     this.wake();
   }
 
-  #noteDeath(status: ContainerStatus): void {
+  #onContainerExit(status: ContainerStatus): void {
     const { name } = status.metadata;
     this.report.messages.collect(status, containerNamed(this.pod, name));
     this.#host.trace.emit<KubeletEvent>({
@@ -187,7 +187,8 @@ export class PodWorker implements PodOwner, ReportedPod {
     const kubelet = this.#kubelet;
     while (!kubelet.runtime.isListed) yield* this.#host.clock.sleep(100);
     // Wait until an older pod of the same name has terminated.
-    for (let other = this.#namesake(); other !== undefined; other = this.#namesake()) yield* this.#host.clock.sleep(500);
+    for (let other = this.#workerWithSameName(); other !== undefined; other = this.#workerWithSameName())
+      yield* this.#host.clock.sleep(500);
     if (this.source === 'api' && this.pod.metadata.deletionTimestamp !== undefined) {
       this.termination.graceSeconds = this.pod.metadata.deletionGracePeriodSeconds ?? 30;
       this.#end();
@@ -212,7 +213,7 @@ export class PodWorker implements PodOwner, ReportedPod {
     }
   }
 
-  #namesake(): PodWorker | undefined {
+  #workerWithSameName(): PodWorker | undefined {
     const { name, namespace } = this.pod.metadata;
     for (const worker of this.#kubelet.workers.values()) {
       if (worker === this) return undefined;

@@ -39,7 +39,7 @@ export class PodResources {
     };
   }
 
-  carriedOut(container: Container): void {
+  recordApplied(container: Container): void {
     this.#actual.set(container.name, container.resources);
   }
 }

@@ -248,8 +248,8 @@ function* openShell(
   if (running === undefined || running.state !== 'CONTAINER_RUNNING')
     return text(404, `unable to upgrade connection: container not found ("${containerName}")`);
   const query = new Map(request.query);
-  const is = (...names: readonly string[]): boolean => names.some((each) => query.get(each) === 'true' || query.get(each) === '1');
-  const options = { containerId: running.id, tty: is('tty'), stdin: is('stdin', 'input') };
+  const isEnabled = (...names: readonly string[]): boolean => names.some((each) => query.get(each) === 'true' || query.get(each) === '1');
+  const options = { containerId: running.id, tty: isEnabled('tty'), stdin: isEnabled('stdin', 'input') };
   const cmd = request.query.filter(([key]) => key === 'command').map(([, value]) => value);
   try {
     const inner =

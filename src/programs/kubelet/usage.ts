@@ -11,7 +11,7 @@ export const systemMemoryBytes = 300 << 20;
 /** Runs forever. Traces only changes that are large enough to draw. */
 export function* watchUsage({ host, config, runtime, eviction }: Kubelet): Task<void> {
   let before = new Map<string, number>();
-  let told = '';
+  let lastTraced = '';
   for (;;) {
     yield* host.clock.sleep(periodMs);
     let stats;
@@ -35,8 +35,8 @@ export function* watchUsage({ host, config, runtime, eviction }: Kubelet): Task<
     before = new Map(stats.map(({ id, cpuMs }) => [id, cpuMs]));
     const cpuMilli = Math.round((1000 * spentMs) / periodMs);
     const text = `${Math.round(cpuMilli / 5)} ${Math.round(memory / (8 << 20))}`;
-    if (text === told) continue;
-    told = text;
+    if (text === lastTraced) continue;
+    lastTraced = text;
     host.trace.emit<KubeletEvent>({ type: 'kubelet.usage', node: config.nodeName, cpuMilli, memoryBytes: memory });
   }
 }

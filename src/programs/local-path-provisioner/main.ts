@@ -27,9 +27,9 @@ const refs = {
   classes: { group: 'storage.k8s.io', version: 'v1', resource: 'storageclasses' },
 };
 const provisionedBy = 'pv.kubernetes.io/provisioned-by';
-const called = 'volume.kubernetes.io/storage-provisioner';
+const provisionerAnnotation = 'volume.kubernetes.io/storage-provisioner';
 /** How long a helper pod may take. */
-const patienceMs = 120_000;
+const timeoutMs = 120_000;
 
 export const localPathProvisioner: Program = {
   name: 'local-path-provisioner',
@@ -106,14 +106,14 @@ class Provisioner {
         claim === undefined ||
         volumeName !== '' ||
         claim.metadata.deletionTimestamp !== undefined ||
-        claim.metadata.annotations?.[called] === undefined
+        claim.metadata.annotations?.[provisionerAnnotation] === undefined
       )
         return;
       const storageClass = yield* client.get<StorageClass>(refs.classes, '', storageClassName);
       const node = claim.metadata.annotations[selectedNode];
       // A claim that waits for its first consumer has no node yet.
       if (
-        claim.metadata.annotations[called] !== storageClass.provisioner ||
+        claim.metadata.annotations[provisionerAnnotation] !== storageClass.provisioner ||
         (node === undefined && storageClass.volumeBindingMode === 'WaitForFirstConsumer')
       )
         return;
@@ -279,10 +279,10 @@ class Provisioner {
       if (!isAlreadyExists(error)) throw error;
     }
     try {
-      const untilMs = host.clock.nowMs() + patienceMs;
+      const untilMs = host.clock.nowMs() + timeoutMs;
       while ((yield* client.get<Pod>(refs.pods, namespace, name)).status?.phase !== 'Succeeded') {
         if (host.clock.nowMs() >= untilMs)
-          throw new RetryError(`failed to ${action} volume ${volume}: ${action} process timeout after ${patienceMs / 1000} seconds`);
+          throw new RetryError(`failed to ${action} volume ${volume}: ${action} process timeout after ${timeoutMs / 1000} seconds`);
         yield* host.clock.sleep(1000);
       }
     } finally {

@@ -51,7 +51,7 @@ class Controller {
   readonly #namespace: string;
   readonly #services: RunningInformer<Service>;
   readonly #pools: RunningInformer<IpAddressPool & ApiObject>;
-  readonly #tell: (service: Service, type: 'Normal' | 'Warning', reason: string, message: string) => void;
+  readonly #recordEvent: (service: Service, type: 'Normal' | 'Warning', reason: string, message: string) => void;
 
   constructor(host: Host) {
     const { server, tls, tokenFile, namespace } = loadInClusterConfig(host);
@@ -61,7 +61,7 @@ class Controller {
     this.#services = startInformer<Service>(host, this.#client, core('services'));
     this.#pools = startInformer<IpAddressPool & ApiObject>(host, this.#client, metallb('ipaddresspools'), { namespace });
     const recorder = createEventRecorder(host, this.#client, { component: 'metallb-controller' });
-    this.#tell = (service, type, reason, message) =>
+    this.#recordEvent = (service, type, reason, message) =>
       recorder.event({ ...service, apiVersion: 'v1', kind: 'Service' }, type, reason, message);
   }
 
@@ -166,14 +166,14 @@ class Controller {
     if (!isOurs || pools.length === 0 || (address !== undefined && poolOf(pools, address) !== undefined)) return;
     const others = this.#services.list().filter((each) => each !== service && each.spec.type === 'LoadBalancer');
     const taken = new Set(others.map(addressOf).filter((each) => each !== undefined));
-    const wished =
+    const requestedAddress =
       annotations['metallb.io/loadBalancerIPs'] ?? annotations['metallb.universe.tf/loadBalancerIPs'] ?? service.spec.loadBalancerIP;
     const pool = annotations['metallb.io/address-pool'] ?? annotations['metallb.universe.tf/address-pool'];
-    const found = allocate(pools, taken, { namespace, address: wished, pool });
+    const found = allocate(pools, taken, { namespace, address: requestedAddress, pool });
     if ('problem' in found) {
       if (failed.get(key) === found.problem) return;
       failed.set(key, found.problem);
-      this.#tell(service, 'Warning', 'AllocationFailed', `Failed to allocate IP for "${key}": ${found.problem}`);
+      this.#recordEvent(service, 'Warning', 'AllocationFailed', `Failed to allocate IP for "${key}": ${found.problem}`);
       return;
     }
     failed.delete(key);
@@ -183,7 +183,7 @@ class Controller {
       status: { ...service.status, loadBalancer: { ingress: [{ ip: found.address }] } },
     });
     logJson(this.#host, 'info', 'IP address assigned by controller', { event: 'ipAllocated', ip: `["${found.address}"]`, service: key });
-    this.#tell(service, 'Normal', 'IPAllocated', `Assigned IP ["${found.address}"]`);
+    this.#recordEvent(service, 'Normal', 'IPAllocated', `Assigned IP ["${found.address}"]`);
   }
 }
 

@@ -45,7 +45,7 @@ const contains = (pool: IpAddressPool, address: string): boolean => {
 export const poolOf = (pools: readonly IpAddressPool[], address: string): string | undefined =>
   pools.find((pool) => contains(pool, address))?.metadata.name;
 
-export interface Wish {
+export interface AddressRequest {
   readonly namespace: string;
   readonly address?: string | undefined;
   readonly pool?: string | undefined;
@@ -55,20 +55,20 @@ export interface Wish {
 export function allocate(
   pools: readonly IpAddressPool[],
   taken: ReadonlySet<string>,
-  wish: Wish,
+  request: AddressRequest,
 ): Allocation | { readonly problem: string } {
-  if (wish.address !== undefined) {
-    const pool = poolOf(pools, wish.address);
-    if (pool === undefined) return { problem: `["${wish.address}"] is not allowed in config` };
-    return taken.has(wish.address) ? { problem: `can't change sharing key, address also in use` } : { address: wish.address, pool };
+  if (request.address !== undefined) {
+    const pool = poolOf(pools, request.address);
+    if (pool === undefined) return { problem: `["${request.address}"] is not allowed in config` };
+    return taken.has(request.address) ? { problem: `can't change sharing key, address also in use` } : { address: request.address, pool };
   }
-  if (wish.pool !== undefined && !pools.some(({ metadata }) => metadata.name === wish.pool))
-    return { problem: `unknown pool "${wish.pool}"` };
+  if (request.pool !== undefined && !pools.some(({ metadata }) => metadata.name === request.pool))
+    return { problem: `unknown pool "${request.pool}"` };
   const priority = ({ spec }: IpAddressPool): number => (spec.serviceAllocation?.priority ?? 0) || Infinity;
   const usable = pools
-    .filter(({ metadata, spec }) => (wish.pool === undefined ? spec.autoAssign !== false : metadata.name === wish.pool))
-    .filter(({ spec }) => spec.serviceAllocation?.namespaces?.includes(wish.namespace) ?? true)
+    .filter(({ metadata, spec }) => (request.pool === undefined ? spec.autoAssign !== false : metadata.name === request.pool))
+    .filter(({ spec }) => spec.serviceAllocation?.namespaces?.includes(request.namespace) ?? true)
     .sort((a, b) => (priority(a) < priority(b) ? -1 : Number(priority(a) > priority(b))));
   for (const pool of usable) for (const address of addressesOf(pool)) if (!taken.has(address)) return { address, pool: pool.metadata.name };
-  return { problem: wish.pool === undefined ? 'no available IPs' : `no available IPs in pool "${wish.pool}"` };
+  return { problem: request.pool === undefined ? 'no available IPs' : `no available IPs in pool "${request.pool}"` };
 }

@@ -44,10 +44,10 @@ function* announce(host: Host): Task<void> {
     const up = nodes
       .list()
       .filter(({ status }) => status?.conditions?.some(({ type, status: is }) => type === 'Ready' && is === 'True') === true);
-    const its = slices
+    const serviceEndpoints = slices
       .list(metadata.namespace)
       .filter(({ metadata: { labels } }) => labels?.['kubernetes.io/service-name'] === metadata.name);
-    const ready = its.flatMap(({ endpoints }) => (endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false));
+    const ready = serviceEndpoints.flatMap(({ endpoints }) => (endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false));
     const names = up.map((node) => node.metadata.name);
     if (ready.length === 0) return [];
     return spec.externalTrafficPolicy === 'Local' ? names.filter((name) => ready.some(({ nodeName }) => nodeName === name)) : names;

@@ -13,7 +13,7 @@ const group = 'metrics.k8s.io';
 const groupVersion = `${group}/v1beta1`;
 
 /** A parsed request path; `name` '' for a list, `namespace` '' for all. */
-export interface Asked {
+export interface MetricsPath {
   readonly resource: string;
   readonly namespace: string;
   readonly name: string;
@@ -77,7 +77,7 @@ export function discovery(path: string): HttpResponse | undefined {
 }
 
 /** `/apis/metrics.k8s.io/v1beta1/[namespaces/NS/]pods[/NAME]`; undefined for any other path. */
-export function readPath(path: string): Asked | undefined {
+export function readPath(path: string): MetricsPath | undefined {
   const match = /^\/apis\/metrics\.k8s\.io\/v1beta1\/(?:namespaces\/([^/]+)\/(?=pods))?(nodes|pods)(?:\/([^/]+))?\/?$/.exec(path);
   if (match === null) return undefined;
   const [, namespace = '', resource = '', name = ''] = match;
@@ -87,7 +87,7 @@ export function readPath(path: string): Asked | undefined {
 
 export function answer(
   request: HttpRequest,
-  { resource, namespace, name }: Asked,
+  { resource, namespace, name }: MetricsPath,
   listed: Listed,
   store: MetricStore,
   wallMs: number,

@@ -63,7 +63,7 @@ class Server {
     const { server, tls, tokenFile } = config;
     const client = createApiClient(host, { server, tls, tokenFile, userAgent: `metrics-server/${version}` });
     const access = new DelegatedAccess(host, client);
-    yield* this.untilLearned(access);
+    yield* this.waitForFrontProxyCa(access);
     const onError = (message: string): void => klog(host, 'E', 'reflector.go:205', 'Failed to watch', { err: message });
     const nodes = startInformer<Node>(host, client, { group: '', version: 'v1', resource: 'nodes' }, { onError });
     const pods = startInformer<Pod>(host, client, { group: '', version: 'v1', resource: 'pods' }, { onError });
@@ -85,7 +85,7 @@ class Server {
   }
 
   /** Retries until it has read the front proxy's CA from the cluster. */
-  private *untilLearned(access: DelegatedAccess): Task<void> {
+  private *waitForFrontProxyCa(access: DelegatedAccess): Task<void> {
     for (;;) {
       try {
         return yield* access.learn();

@@ -15,7 +15,7 @@ type Schema = Readonly<Record<string, unknown>>;
 
 const group = 'metrics.k8s.io';
 const version = 'v1beta1';
-const home = 'io.k8s.metrics.pkg.apis.metrics.v1beta1';
+const definitionPrefix = 'io.k8s.metrics.pkg.apis.metrics.v1beta1';
 const meta = 'io.k8s.apimachinery.pkg.apis.meta.v1';
 
 const reference = (name: string, dialect: OpenApiDialect): Schema => ({ $ref: refTo(name, dialect) });
@@ -62,7 +62,7 @@ function kindOf(kind: string, resource: string, namespaced: boolean, openApi: (d
     namespaced,
     verbs: ['get', 'list'],
     subresources: [],
-    definition: `${home}.${kind}`,
+    definition: `${definitionPrefix}.${kind}`,
     custom: { listKind: `${kind}List`, openApi },
   };
 }
@@ -83,7 +83,7 @@ const kinds: readonly DescribedKind[] = [
       {
         description: 'Figures of each container, all of the same time.',
         type: 'array',
-        items: reference(`${home}.ContainerMetrics`, dialect),
+        items: reference(`${definitionPrefix}.ContainerMetrics`, dialect),
         'x-kubernetes-list-type': 'atomic',
       },
     ]),
@@ -91,7 +91,7 @@ const kinds: readonly DescribedKind[] = [
 ];
 
 const parts = (dialect: OpenApiDialect): Schema => ({
-  [`${home}.ContainerMetrics`]: {
+  [`${definitionPrefix}.ContainerMetrics`]: {
     description: 'ContainerMetrics are what one container uses.',
     type: 'object',
     required: ['name', 'usage'],

@@ -11,7 +11,7 @@ import type { MetricsServerFlags } from './flags.ts';
 import { type Batch, type Point, readResourceText } from './resource-text.ts';
 
 const delayPerNodeMs = 8;
-const longestDelayMs = 4000;
+const maxDelayMs = 4000;
 
 export class Scraper {
   private readonly host: Host;
@@ -36,7 +36,7 @@ export class Scraper {
     const found = new Map<string, Point>();
     const pods = new Map<string, ReadonlyMap<string, Point>>();
     const answers = this.host.tasks.mailbox<Batch | undefined>();
-    const spreadMs = Math.min(delayPerNodeMs * nodes.length, longestDelayMs);
+    const spreadMs = Math.min(delayPerNodeMs * nodes.length, maxDelayMs);
     for (const node of nodes)
       this.host.tasks.spawn(`scrape ${node.metadata.name}`, this.scrapeLater(node, this.host.random.below(Math.max(1, spreadMs)), answers));
     for (let left = nodes.length; left > 0; left--) {

@@ -38,8 +38,8 @@ function hasOldPassword(host: Host, request: HttpRequest, site: string): boolean
 
 function findSecret(host: Host, config: RegistryConfig, full: string): string | undefined {
   const lines = (host.disk.readText(privatePath) ?? '').split('\n').map((line) => line.trim().split(/\s+/));
-  const said = lines.find(([prefix = '']) => prefix !== '' && full.startsWith(prefix));
-  return said?.[1] ?? Object.entries(config.private).find(([prefix]) => full.startsWith(prefix))?.[1];
+  const entry = lines.find(([prefix = '']) => prefix !== '' && full.startsWith(prefix));
+  return entry?.[1] ?? Object.entries(config.private).find(([prefix]) => full.startsWith(prefix))?.[1];
 }
 
 export const registryFolder = '/var/lib/registry';

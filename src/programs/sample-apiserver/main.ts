@@ -21,7 +21,7 @@ import { ApiHandler } from '../kube-apiserver/handlers/api-handler.ts';
 import { ListWatch } from '../kube-apiserver/handlers/list-watch.ts';
 import { respond } from '../kube-apiserver/handlers/negotiate.ts';
 import { NonResource, pathsWith } from '../kube-apiserver/handlers/non-resource.ts';
-import { etcdCheck, fine, type Check } from '../kube-apiserver/health.ts';
+import { etcdCheck, alwaysHealthy, type Check } from '../kube-apiserver/health.ts';
 import { apiserverMetrics } from '../kube-apiserver/metrics.ts';
 import { Pipeline } from '../kube-apiserver/pipeline.ts';
 import { ResourceTable, groupVersionOf, type ServedResource } from '../kube-apiserver/registry/resources.ts';
@@ -206,12 +206,12 @@ function makeChecks(
   admission: WardleAdmission,
 ): Readonly<Record<'healthz' | 'livez' | 'readyz', readonly Check[]>> {
   const live: readonly Check[] = [
-    fine('ping'),
-    fine('log'),
+    alwaysHealthy('ping'),
+    alwaysHealthy('log'),
     { name: 'etcd', run: etcdCheck(host, etcd) },
-    fine('poststarthook/generic-apiserver-start-informers'),
-    fine('poststarthook/start-sample-server-informers'),
+    alwaysHealthy('poststarthook/generic-apiserver-start-informers'),
+    alwaysHealthy('poststarthook/start-sample-server-informers'),
   ];
   const informers: Check = { name: 'informer-sync', run: () => (admission.synced ? undefined : 'informers not started yet') };
-  return { healthz: live, livez: live, readyz: [...live, informers, fine('shutdown')] };
+  return { healthz: live, livez: live, readyz: [...live, informers, alwaysHealthy('shutdown')] };
 }

@@ -74,8 +74,8 @@ export function evaluateArithmetic(text: string, read: (name: string) => string,
     if (!take('?')) return condition;
     const yes = ternary();
     take(':');
-    const no = ternary();
-    return condition !== 0 ? yes : no;
+    const whenFalse = ternary();
+    return condition !== 0 ? yes : whenFalse;
   };
   return ternary();
 }

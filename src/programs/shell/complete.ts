@@ -71,7 +71,7 @@ export interface CompletionContext {
   readonly machines: readonly string[];
 }
 
-const mostOptions = 200;
+const maxOptions = 200;
 
 export function completeLine(context: CompletionContext, line: string, cursor: number): Completion {
   const before = line.slice(0, cursor);
@@ -83,7 +83,7 @@ export function completeLine(context: CompletionContext, line: string, cursor: n
   const alias = context.shell.aliases.get(words[0] ?? '');
   if (alias !== undefined) words.splice(0, 1, ...alias.split(/\s+/));
   const options = optionsFor(context, words, current).filter((each) => each.text.startsWith(current));
-  return { from, options: options.slice(0, mostOptions) };
+  return { from, options: options.slice(0, maxOptions) };
 }
 
 function optionsFor(context: CompletionContext, words: readonly string[], current: string): readonly Option[] {

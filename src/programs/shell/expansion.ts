@@ -218,9 +218,9 @@ function stripSuffix(text: string, pattern: string, longest: boolean): string {
 }
 
 /** A word that stands for more words than this is refused, as bash does when its memory ends. */
-const mostWords = 50_000;
-function refuseCrowd(count: number): void {
-  if (count > mostWords) throw new ExpansionError(`brace expansion: failed to allocate memory for ${count} elements`);
+const maxWords = 50_000;
+function checkWordLimit(count: number): void {
+  if (count > maxWords) throw new ExpansionError(`brace expansion: failed to allocate memory for ${count} elements`);
 }
 
 /** `{1..3}` and `{a,b}` in unquoted text, as bash does. */
@@ -236,7 +236,7 @@ function expandBraces(word: Word): Word[] {
     if (range !== null) {
       const from = Number(range[1]);
       const to = Number(range[2]);
-      refuseCrowd(Math.abs(to - from) + 1);
+      checkWordLimit(Math.abs(to - from) + 1);
       for (let n = from; from <= to ? n <= to : n >= to; n += from <= to ? 1 : -1) values.push(String(n));
     } else if (inner.includes(',')) values = inner.split(',');
     else continue;
@@ -249,7 +249,7 @@ function expandBraces(word: Word): Word[] {
           ...word.slice(index + 1),
         ]),
       );
-      refuseCrowd(found.length);
+      checkWordLimit(found.length);
     }
     return found;
   }

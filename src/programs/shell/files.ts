@@ -14,13 +14,13 @@ export function absolutePath(host: Pick<Host, 'env'>, path: string, cwd = host.e
   return `/${parts.join('/')}`;
 }
 
-const alwaysThere = new Set(['/', '/root', '/home', '/tmp', '/etc', '/var', '/bin', '/usr', '/dev', '/proc']);
+const standardFolders = new Set(['/', '/root', '/home', '/tmp', '/etc', '/var', '/bin', '/usr', '/dev', '/proc']);
 
 export function isFile(disk: Pick<Disk, 'read'>, path: string): boolean {
   return disk.read(path) !== undefined;
 }
 export function isFolder(disk: Pick<Disk, 'read' | 'list' | 'attributes'>, path: string): boolean {
-  if (alwaysThere.has(path)) return true;
+  if (standardFolders.has(path)) return true;
   const prefix = `${path}/`;
   // A volume that nothing was put into yet is a folder by its mark alone.
   return disk.list(path).some((each) => each.startsWith(prefix)) || (disk.attributes(path).mode !== undefined && !isFile(disk, path));
@@ -40,7 +40,7 @@ export function entriesOf(disk: Pick<Disk, 'list'>, folder: string): string[] {
     if (slash >= 0) names.add(rest.slice(0, slash + 1));
     else if (rest !== folderMarker && rest !== '') names.add(rest);
   }
-  if (folder === '/') for (const each of alwaysThere) if (each !== '/') names.add(`${each.slice(1)}/`);
+  if (folder === '/') for (const each of standardFolders) if (each !== '/') names.add(`${each.slice(1)}/`);
   return [...names].sort();
 }
 

@@ -2,7 +2,7 @@
 // on the disk.
 import type { ExitCode, Host, Program } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
-import { findHeldProgram, readImageFacts } from '../images/image-facts.ts';
+import { findImageProgram, readImageFacts } from '../images/image-facts.ts';
 import { absolutePath, isFile, isFolder, readFileText } from './files.ts';
 import type { Shell } from './shell.ts';
 import type { Streams } from './streams.ts';
@@ -49,7 +49,7 @@ export function* runProgram(
 /** Programs that only the container's own image holds. */
 export function programOfImage(shell: Shell, name: string): string | undefined {
   const facts = readImageFacts(shell.host.env);
-  return facts === undefined ? undefined : findHeldProgram(facts, name);
+  return facts === undefined ? undefined : findImageProgram(facts, name);
 }
 
 interface Call {

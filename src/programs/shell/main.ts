@@ -43,7 +43,7 @@ function* onTerminate(host: Host, shell: Shell, terminate: { wait(): Task<void> 
 }
 
 function* runShell(host: Host, shell: Shell, args: readonly string[]): Task<ExitCode> {
-  const input = host.env[terminalVariable] === undefined ? unhurriedInput(host) : host.tasks.mailbox<string>();
+  const input = host.env[terminalVariable] === undefined ? lazyInput(host) : host.tasks.mailbox<string>();
   const prompt = promptOf(host, shell);
   if (prompt !== undefined) host.tasks.spawn('stdin', pump(host, shell, input, prompt));
   const streams: Streams = { input, out: (text) => host.output.write(text), err: (text) => host.output.error(text) };
@@ -85,7 +85,7 @@ function promptOf(host: Host, shell: Shell): (() => string) | undefined {
 }
 
 /** Standard input that is taken when a command reads it: a script that reads nothing leaves the lines to the shell that started it. */
-function unhurriedInput(host: Host): Mailbox<string> {
+function lazyInput(host: Host): Mailbox<string> {
   let isClosed = false;
   return {
     size: 0,

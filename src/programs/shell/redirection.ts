@@ -5,7 +5,7 @@ import type { Shell } from './shell.ts';
 import type { Streams } from './streams.ts';
 import type { Redirect } from './syntax.ts';
 
-const nowhere = (): void => undefined;
+const discard = (): void => undefined;
 
 /** The streams with these redirections; undefined when one cannot be made, after printing the error. */
 export function* redirect(shell: Shell, redirects: readonly Redirect[], streams: Streams): Task<Streams | undefined> {
@@ -25,8 +25,8 @@ export function* redirect(shell: Shell, redirects: readonly Redirect[], streams:
     if (operator === '>&') {
       if (target === '1' && fd === 2) err = out;
       else if (target === '2' && fd === 1) out = err;
-      else if (target === '-' && fd === 1) out = nowhere;
-      else if (target === '-') err = nowhere;
+      else if (target === '-' && fd === 1) out = discard;
+      else if (target === '-') err = discard;
       continue;
     }
     const path = absolutePath(host, target, shell.cwd);
@@ -56,7 +56,7 @@ function openForWriting(
   append: boolean,
   streams: Streams,
 ): ((text: string) => void) | undefined {
-  if (path === '/dev/null') return nowhere;
+  if (path === '/dev/null') return discard;
   if (path === '/dev/stdout') return (text) => streams.out(text);
   if (path === '/dev/stderr') return (text) => streams.err(text);
   // busybox's shell says what it could not do, bash only why.

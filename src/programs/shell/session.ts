@@ -186,13 +186,13 @@ class Session {
         }
         if (at < 0) break;
         if (text[at] === interruptKey) this.interrupt();
-        else this.feed2(endOfInput);
+        else this.endInput(endOfInput);
         text = text.slice(at + 1);
       }
     }
   }
 
-  private feed2(key: string): void {
+  private endInput(key: string): void {
     if (this.foreground?.closed === false) this.foreground.close();
     else this.lines.push(key);
   }

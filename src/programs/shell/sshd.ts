@@ -37,7 +37,7 @@ function* serve({ os, hostname, tasks }: PrivilegedHost, connection: Connection)
     privileged: true,
     args: command === undefined ? [] : ['-c', command],
     env: command === undefined ? { ...env, TERM: 'xterm', TERRARIUM_TTY: '1' } : env,
-    input: askingInput(input, () => reply({ wantsInput: true })),
+    input: onDemandInput(input, () => reply({ wantsInput: true })),
     onOutput: (stream, text) => reply({ text, stream }),
   });
   const reader = tasks.spawn('input', receive(connection, input));
@@ -59,7 +59,7 @@ function* receive(connection: Connection, input: Mailbox<string>): Task<void> {
 }
 
 /** Lines that a command does not read stay with the shell that ssh was typed into. */
-function askingInput(input: Mailbox<string>, ask: () => void): Mailbox<string> {
+function onDemandInput(input: Mailbox<string>, ask: () => void): Mailbox<string> {
   return {
     get size() {
       return input.size;

@@ -132,7 +132,7 @@ export class Scene {
       case 'duplicate':
       case 'drop':
       case 'delay':
-        return this.meddle(command, args, flags);
+        return this.disturbMessages(command, args, flags);
       case 'cut':
         for (const a of args)
           for (const b of (flags.get('from') ?? '').split(',')) {
@@ -271,17 +271,17 @@ export class Scene {
   }
 
   /** Duplicates, drops or delays messages on the wire. */
-  private meddle(how: 'duplicate' | 'drop' | 'delay', args: readonly string[], flags: ReadonlyMap<string, string>): void {
+  private disturbMessages(how: 'duplicate' | 'drop' | 'delay', args: readonly string[], flags: ReadonlyMap<string, string>): void {
     const [to] = args;
     const isMeant = (m: RaftMessage): boolean =>
       m.to === to &&
       (!flags.has('from') || m.from === flags.get('from')) &&
       (!flags.has('type') || m.type === flags.get('type')) &&
       (!flags.has('context') || m.context === flags.get('context'));
-    const meant = this.wire.filter(isMeant).slice(0, Number(flags.get('count') ?? Infinity));
-    for (const m of meant) this.say(`${how}: ${describeMessage(m)}`);
-    if (how !== 'duplicate') this.wire = this.wire.filter((m) => !meant.includes(m));
-    if (how !== 'drop') this.wire.push(...meant.map((m) => ({ ...m })));
+    const matching = this.wire.filter(isMeant).slice(0, Number(flags.get('count') ?? Infinity));
+    for (const m of matching) this.say(`${how}: ${describeMessage(m)}`);
+    if (how !== 'duplicate') this.wire = this.wire.filter((m) => !matching.includes(m));
+    if (how !== 'drop') this.wire.push(...matching.map((m) => ({ ...m })));
   }
 
   /**

@@ -104,7 +104,7 @@ export function newProcess(machine: string, name: string, program: string, befor
 }
 
 /** One-shot programs leave no mark behind when they end well. */
-const lasting = new Set([
+const longRunningPrograms = new Set([
   'kubelet',
   'containerd',
   'etcd',
@@ -125,7 +125,7 @@ function exited(context: FoldContext, machine: string, name: string, code: numbe
   const record = context.store.get(id);
   if (record?.table !== 'process') return;
   const orphan = record.pod === null || record.program === 'pause' || context.store.get(record.pod) === undefined;
-  if ((orphan || code === 0) && !lasting.has(record.program)) {
+  if ((orphan || code === 0) && !longRunningPrograms.has(record.program)) {
     if (record.pod !== null) context.podProcesses.get(record.pod)?.delete(id);
     return context.remove(id);
   }

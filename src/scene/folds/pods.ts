@@ -106,7 +106,7 @@ export function podStatusText(pod: StoredPod): string {
   return text;
 }
 
-const calm = new Set([
+const healthyStatuses = new Set([
   'Running',
   'Pending',
   'ContainerCreating',
@@ -122,7 +122,7 @@ function markOf(pod: StoredPod, status: string, ready: boolean): PodRecord['mark
   if (pod.metadata?.deletionTimestamp !== undefined && phase !== 'Failed' && phase !== 'Succeeded') return 'terminating';
   if (phase === 'Succeeded' || status === 'Completed') return 'done';
   if (phase === 'Failed') return 'failing';
-  if (!calm.has(status) && !/^Init:\d/.test(status)) return 'failing';
+  if (!healthyStatuses.has(status) && !/^Init:\d/.test(status)) return 'failing';
   if ((pod.spec?.nodeName ?? '') === '') return 'pending';
   if (ready) return 'ready';
   return phase === 'Running' ? 'running' : 'creating';

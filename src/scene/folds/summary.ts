@@ -21,17 +21,17 @@ function list(value: unknown): readonly Fields[] {
 export function summaryOf(object: Stored): string {
   const { spec, status, data, subsets, endpoints, rules, subjects, roleRef } = object as unknown as Readonly<Record<string, unknown>>;
   const want = fields(spec);
-  const is = fields(status);
+  const statusFields = fields(status);
   switch (object.kind) {
     case 'Deployment':
     case 'StatefulSet':
     case 'ReplicationController':
     case 'ReplicaSet':
-      return `${number(is['readyReplicas'])}/${number(want['replicas'] ?? 1)}`;
+      return `${number(statusFields['readyReplicas'])}/${number(want['replicas'] ?? 1)}`;
     case 'DaemonSet':
-      return `${number(is['numberReady'])}/${number(is['desiredNumberScheduled'])}`;
+      return `${number(statusFields['numberReady'])}/${number(statusFields['desiredNumberScheduled'])}`;
     case 'Job':
-      return `${number(is['succeeded'])}/${number(want['completions'] ?? 1)}`;
+      return `${number(statusFields['succeeded'])}/${number(want['completions'] ?? 1)}`;
     case 'CronJob':
       return text(want['schedule']);
     case 'Service': {
@@ -63,7 +63,7 @@ export function summaryOf(object: Stored): string {
     case 'Namespace':
     case 'PersistentVolume':
     case 'PersistentVolumeClaim':
-      return text(is['phase']);
+      return text(statusFields['phase']);
     case 'ConfigMap':
     case 'Secret':
       return `DATA ${Object.keys(fields(data)).length}`;
@@ -77,9 +77,9 @@ export function summaryOf(object: Stored): string {
         .slice(0, 3)
         .join(', ')}`;
     case 'HorizontalPodAutoscaler':
-      return `${number(is['currentReplicas'])} -> ${number(is['desiredReplicas'])} (${number(want['minReplicas'] ?? 1)}..${number(want['maxReplicas'])})`;
+      return `${number(statusFields['currentReplicas'])} -> ${number(statusFields['desiredReplicas'])} (${number(want['minReplicas'] ?? 1)}..${number(want['maxReplicas'])})`;
     case 'PodDisruptionBudget':
-      return `ALLOWED ${number(is['disruptionsAllowed'])}`;
+      return `ALLOWED ${number(statusFields['disruptionsAllowed'])}`;
     default:
       return '';
   }

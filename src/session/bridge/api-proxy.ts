@@ -16,7 +16,7 @@ import { PortTls } from './port-tls.ts';
 import { headOf, readBytes, withBody } from './request-head.ts';
 import { sendStatus } from './refusal.ts';
 import { attachStreams } from './stream-upgrade.ts';
-import { isForReading, writeAnswer } from './write-answer.ts';
+import { wantsPrettyJson, writeAnswer } from './write-answer.ts';
 
 export interface ProxyOptions {
   readonly host: string;
@@ -41,7 +41,7 @@ export interface RunningProxy {
 /** Go's limit. `kubectl exec` puts its whole command in the request line. */
 const maxHeaderSize = 1 << 20;
 const methods = new Set(['GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'HEAD', 'OPTIONS']);
-const mostBodyBytes = 3 * 1024 * 1024;
+const maxBodyBytes = 3 * 1024 * 1024;
 /**
  * An answer larger than a socket's buffer makes Node's HTTP server pause the socket until it is out. A client that has the answer already
  * sends its next request into the paused parser, and Node 20 drops the connection (HPE_PAUSED). So buffers hold whole answers. TLS sockets
@@ -133,19 +133,19 @@ async function receive(
 ): Promise<void> {
   const head = admit(incoming, headOf(incoming));
   if ('code' in head) return sendStatus(outgoing, head.code, head.reason, head.message);
-  const bytes = await readBytes(incoming, mostBodyBytes);
+  const bytes = await readBytes(incoming, maxBodyBytes);
   if (bytes === 'gone') return;
   if (bytes === 'too large')
-    return sendStatus(outgoing, 413, 'RequestEntityTooLarge', `Request entity too large: limit is ${mostBodyBytes}`, 'keep-alive');
+    return sendStatus(outgoing, 413, 'RequestEntityTooLarge', `Request entity too large: limit is ${maxBodyBytes}`, 'keep-alive');
   // Every response has an audit id, even without auditing. The API server's own id overrides this one.
   outgoing.setHeader('audit-id', head.headers['audit-id'] ?? randomUUID());
-  const concerned = issued.concerns(head.path);
+  const hasSigningRequests = issued.concerns(head.path);
   const whole = withBody(head, bytes);
   const request = requests.begin(
-    concerned && whole.body !== undefined ? { ...whole, body: issued.incoming(whole.body) } : whole,
+    hasSigningRequests && whole.body !== undefined ? { ...whole, body: issued.incoming(whole.body) } : whole,
     writeAnswer(outgoing, (message) => sendStatus(outgoing, 502, 'BadGateway', message), {
-      translate: concerned ? (text) => issued.outgoing(text) : undefined,
-      indented: isForReading(incoming),
+      translate: hasSigningRequests ? (text) => issued.outgoing(text) : undefined,
+      indented: wantsPrettyJson(incoming),
     }),
   );
   outgoing.on('close', () => request.hangUp());

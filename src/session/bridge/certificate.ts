@@ -33,7 +33,7 @@ const authorityYears = 10;
 /** The name of kubeadm's CA, so that clients also offer certificates that the cluster signed. */
 const authorityName = 'kubernetes';
 
-export interface CertificateWish {
+export interface CertificateOptions {
   readonly commonName: string;
   readonly organizations?: readonly string[];
   readonly usage: 'server auth' | 'client auth';
@@ -57,14 +57,14 @@ export function makeAuthority(): Certified {
 }
 
 /** A certificate for a new key, good for a year. */
-export function issue(authority: Certified, wish: CertificateWish): Certified {
+export function issue(authority: Certified, options: CertificateOptions): Certified {
   const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const certificatePem = certify(authority, {
-    commonName: wish.commonName,
-    organizations: wish.organizations ?? [],
+    commonName: options.commonName,
+    organizations: options.organizations ?? [],
     publicKey: spki(publicKey),
-    usages: [wish.usage],
-    names: wish.names ?? [],
+    usages: [options.usage],
+    names: options.names ?? [],
     ...fromNow(365 * dayMs),
   });
   return { certificatePem, keyPem: keyPem(privateKey) };

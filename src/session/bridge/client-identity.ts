@@ -28,10 +28,10 @@ export class ClientIdentity {
     if ((socket as TLSSocket).encrypted !== true)
       return head.headers['authorization'] === undefined ? { ...head, certificate: kubeconfigCertificate } : head;
     const shown = (socket as TLSSocket).getPeerX509Certificate();
-    return shown === undefined ? head : { ...head, certificate: this.standsFor(shown) };
+    return shown === undefined ? head : { ...head, certificate: this.simulatedCertificateFor(shown) };
   }
 
-  private standsFor(shown: X509Certificate): string {
+  private simulatedCertificateFor(shown: X509Certificate): string {
     return shown.fingerprint256 === this.identity.clientFingerprint
       ? kubeconfigCertificate
       : (this.issued.factOf(shown) ?? shown.toString());

@@ -4,7 +4,7 @@ import type { ExternalResponse, ExternalCommand, ExternalData, ExternalRequestHe
 import { unreadablePart } from '../recorded-input.ts';
 import { statusText } from './refusal.ts';
 
-export interface Inlet {
+export interface CommandSink {
   /** Hands a command to the run, now. */
   perform(command: ExternalCommand): void;
 }
@@ -36,12 +36,12 @@ function refused(id: number, part: string): { readonly id: number; readonly answ
 }
 
 export class ExternalRequests {
-  private readonly inlet: Inlet;
+  private readonly inlet: CommandSink;
   private readonly listeners = new Map<number, Listener>();
   private nextId: number;
   private early: { readonly id: number; readonly answer: ExternalResponse }[] | undefined;
 
-  constructor(inlet: Inlet, firstId: number) {
+  constructor(inlet: CommandSink, firstId: number) {
     this.inlet = inlet;
     this.nextId = firstId;
   }
@@ -84,7 +84,7 @@ export class ExternalRequests {
     if (listener === undefined) return;
     // This runs inside the world's loop, so a listener's exception must not escape.
     try {
-      this.tell(id, listener, answer);
+      this.deliver(id, listener, answer);
     } catch (error) {
       this.listeners.delete(id);
       this.failQuietly(listener, error instanceof Error ? error.message : String(error));
@@ -99,7 +99,7 @@ export class ExternalRequests {
     }
   }
 
-  private tell(id: number, listener: Listener, answer: ExternalResponse): void {
+  private deliver(id: number, listener: Listener, answer: ExternalResponse): void {
     switch (answer.answer) {
       case 'respond':
         return listener.respond(answer);

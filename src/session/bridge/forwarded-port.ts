@@ -21,7 +21,7 @@ export interface PortClient {
   close(): void;
 }
 
-const mostBodyBytes = 16 * 1024 * 1024;
+const maxBodyBytes = 16 * 1024 * 1024;
 const httpStart = /^(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS|CONNECT|TRACE) /;
 /** Simulated connections have no half-close. After the client stops writing, the connection closes once it is idle for this long. */
 const lastAnswerMs = 2000;
@@ -123,7 +123,7 @@ export class ForwardedPort {
   }
 
   async serve(incoming: IncomingMessage, outgoing: ServerResponse): Promise<void> {
-    const bytes = await readBytes(incoming, mostBodyBytes);
+    const bytes = await readBytes(incoming, maxBodyBytes);
     if (bytes === 'too large') return void outgoing.writeHead(413).end();
     if (bytes === 'gone' || this.done) return void outgoing.destroy();
     const stream = this.nextStream;

@@ -3,7 +3,7 @@ import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http
 import type { Duplex } from 'node:stream';
 import { sendStatus } from './refusal.ts';
 
-function tell({ method, url = '' }: IncomingMessage, error: unknown): string {
+function reportError({ method, url = '' }: IncomingMessage, error: unknown): string {
   const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
   console.error(`a request failed, and the server goes on: ${method ?? ''} ${JSON.stringify(url.slice(0, 200))}: ${text}`);
   return error instanceof Error ? error.message : String(error);
@@ -14,7 +14,7 @@ export function guardRequests(answer: (incoming: IncomingMessage, outgoing: Serv
     try {
       await answer(incoming, outgoing);
     } catch (error) {
-      const message = tell(incoming, error);
+      const message = reportError(incoming, error);
       if (outgoing.headersSent) outgoing.destroy();
       else sendStatus(outgoing, 500, 'InternalError', `Internal error occurred: ${message}`);
     }
@@ -31,7 +31,7 @@ export function guardUpgrades(take: TakeUpgrade): TakeUpgrade {
     try {
       take(incoming, socket, head);
     } catch (error) {
-      tell(incoming, error);
+      reportError(incoming, error);
       socket.end('HTTP/1.1 500 Internal Server Error\r\nconnection: close\r\ncontent-length: 0\r\n\r\n');
     }
   };

@@ -60,13 +60,13 @@ it('proxy serves the API without credentials, and files beside it, to this compu
   });
   try {
     const where = await new Promise<string>((resolve, reject) => {
-      let said = '';
+      let output = '';
       child.stdout.on('data', (chunk) => {
-        said += String(chunk);
-        const match = /^Starting to serve on (\S+)\n/.exec(said);
+        output += String(chunk);
+        const match = /^Starting to serve on (\S+)\n/.exec(output);
         if (match !== null) resolve(match[1] as string);
       });
-      child.on('close', () => reject(new Error(said)));
+      child.on('close', () => reject(new Error(output)));
     });
     const get = async (path: string, headers: Record<string, string> = {}) => {
       const answer = await fetch(`http://${where}${path}`, { headers });

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Outside, Terminal } from '../../programs/kubectl/kubectl.ts';
+import type { HostCapabilities, Terminal } from '../../programs/kubectl/kubectl.ts';
 import { withToken } from './node-api-client.ts';
 import { fromPromise } from './node-host.ts';
 import { findPlugin, listPlugins } from './node-plugins.ts';
@@ -93,7 +93,7 @@ const terminal: Terminal = {
   },
 };
 
-export const nodeOutside: Outside = {
+export const nodeCapabilities: HostCapabilities = {
   terminal,
   *serveProxy(target, plan, listening) {
     return yield* fromPromise(serveProxy(withToken(target), plan, listening));

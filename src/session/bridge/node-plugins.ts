@@ -12,7 +12,7 @@ interface Plugin {
 const isExecutable = (path: string): boolean => ((statSync(path, { throwIfNoEntry: false })?.mode ?? 0) & 0o111) !== 0;
 
 /** Lists the plugins in PATH order. Reports unreadable folders to `complain`. */
-function pluginsOf(path: string, complain: (text: string) => void = () => undefined): Plugin[] {
+function pluginsOf(path: string, warn: (text: string) => void = () => undefined): Plugin[] {
   return [...new Set(path.split(':'))]
     .filter((folder) => folder.trim() !== '')
     .flatMap((folder) => {
@@ -23,9 +23,7 @@ function pluginsOf(path: string, complain: (text: string) => void = () => undefi
           .sort();
         return names.map((name) => ({ name, path: join(folder, name), executable: isExecutable(join(folder, name)) }));
       } catch {
-        complain(
-          `Unable to read directory ${JSON.stringify(folder)} from your PATH: open ${folder}: no such file or directory. Skipping...`,
-        );
+        warn(`Unable to read directory ${JSON.stringify(folder)} from your PATH: open ${folder}: no such file or directory. Skipping...`);
         return [];
       }
     });

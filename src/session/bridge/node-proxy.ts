@@ -89,14 +89,14 @@ export function serveProxy(target: NodeTarget, plan: ProxyPlan, listening: (wher
       };
       reject(new CommandError(`listen ${where}: bind: ${reasons[error.code ?? ''] ?? error.message}`));
     });
-    const told = (): void => {
+    const onListening = (): void => {
       const address = server.address();
       if (typeof address !== 'object' || address === null) listening(plan.unixSocket);
       else if (address.family === 'IPv6') listening(`[${address.address}]:${address.port}`);
       else listening(`${address.address}:${address.port}`);
     };
-    if (plan.unixSocket === '') server.listen(plan.port, plan.address.replace(/^\[|\]$/g, ''), told);
-    else server.listen(plan.unixSocket, told);
+    if (plan.unixSocket === '') server.listen(plan.port, plan.address.replace(/^\[|\]$/g, ''), onListening);
+    else server.listen(plan.unixSocket, onListening);
   });
 }
 

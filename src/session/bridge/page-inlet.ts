@@ -5,7 +5,7 @@ import type { Duplex } from 'node:stream';
 import * as v from 'valibot';
 import { WebSocketServer, type WebSocket } from 'ws';
 import type { ExternalResponse, ExternalCommand } from '../protocol.ts';
-import type { Inlet } from './external-requests.ts';
+import type { CommandSink } from './external-requests.ts';
 import { joinParameter, joinPath, type FromPage, type ToPage } from '../page-protocol.ts';
 
 const messageSchema = v.variant('kind', [
@@ -30,7 +30,7 @@ const messageSchema = v.variant('kind', [
 
 const noTab = 'no tab has joined: open the page that this proxy serves';
 
-export class PageInlet implements Inlet {
+export class PageInlet implements CommandSink {
   onAnswer: (id: number, answer: ExternalResponse) => void = () => undefined;
   /** Called when the tab can no longer answer the open requests. */
   onGone: (why: string) => void = () => undefined;
@@ -50,7 +50,7 @@ export class PageInlet implements Inlet {
   }
 
   perform(command: ExternalCommand): void {
-    if (this.tab !== undefined) return this.say(this.tab, { kind: 'command', command });
+    if (this.tab !== undefined) return this.sendTo(this.tab, { kind: 'command', command });
     if (command.do === 'request') this.onAnswer(command.id, { answer: 'fail', message: noTab });
   }
 
@@ -76,26 +76,26 @@ export class PageInlet implements Inlet {
     const before = this.tab;
     this.tab = tab;
     if (before !== undefined) {
-      this.say(before, { kind: 'replaced' });
+      this.sendTo(before, { kind: 'replaced' });
       before.close(1000);
       this.onGone('another tab has joined');
     }
     tab.on('error', () => undefined);
-    tab.on('message', (data: Buffer) => this.hear(data.toString('utf8')));
+    tab.on('message', (data: Buffer) => this.onMessage(data.toString('utf8')));
     tab.on('close', () => {
       if (this.tab !== tab) return;
       this.tab = undefined;
       this.onGone('the tab was closed');
     });
-    this.say(tab, { kind: 'welcome', ...this.welcome() });
+    this.sendTo(tab, { kind: 'welcome', ...this.welcome() });
     this.onJoin();
   }
 
-  private say(tab: WebSocket, message: ToPage): void {
+  private sendTo(tab: WebSocket, message: ToPage): void {
     tab.send(JSON.stringify(message));
   }
 
-  private hear(text: string): void {
+  private onMessage(text: string): void {
     let parsed: unknown;
     try {
       parsed = JSON.parse(text) as unknown;
@@ -104,8 +104,8 @@ export class PageInlet implements Inlet {
     }
     const message = v.safeParse(messageSchema, parsed);
     if (!message.success) return;
-    const heard = message.output as FromPage;
-    if (heard.kind === 'restarted') this.onGone('the run was started anew');
-    else this.onAnswer(heard.id, heard.answer);
+    const received = message.output as FromPage;
+    if (received.kind === 'restarted') this.onGone('the run was started anew');
+    else this.onAnswer(received.id, received.answer);
   }
 }

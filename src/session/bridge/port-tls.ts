@@ -11,7 +11,7 @@ import type { ProxyIdentity } from './proxy-identity.ts';
 export type ServerHello = TlsMessage & { readonly kind: 'tls-server-hello' };
 
 const handshakeRecord = 0x16;
-const mostContexts = 100;
+const maxContexts = 100;
 const ownNames = ['localhost', '127.0.0.1', '::1'];
 
 /** The response of Go's plain HTTP server to a TLS ClientHello. */
@@ -61,7 +61,7 @@ export class PortTls {
         names,
       });
       context = createSecureContext({ cert: own.certificatePem, key: own.keyPem, ca: authority.certificatePem });
-      if (this.contexts.size >= mostContexts) this.contexts.clear();
+      if (this.contexts.size >= maxContexts) this.contexts.clear();
       this.contexts.set(key, context);
     }
     return context;

@@ -3,13 +3,13 @@ import type { World } from '../../kernel/world.ts';
 import type { Command } from '../protocol.ts';
 import { RefusedCommand, type RecordedRun } from '../recorded-run.ts';
 
-const shortestSleepMs = 4;
-const longestSleepMs = 250;
+const minSleepMs = 4;
+const maxSleepMs = 250;
 /** The longest stretch of work before yielding to the event loop. */
 const sliceMs = 25;
 /** Speed factor while virtual time catches up. A lagging cluster would reject clients' new certificates as not yet valid. */
-const haste = 2;
-const longestDebtMs = 600_000;
+const catchUpFactor = 2;
+const maxDebtMs = 600_000;
 
 export class Pump {
   private readonly run: RecordedRun;
@@ -19,7 +19,7 @@ export class Pump {
   private baseVirtualMs: number;
   /** The virtual time to run to: the clock's time, or less while catching up. */
   private goalMs: number;
-  private lookedMs: number;
+  private lastCheckMs: number;
   private timer: NodeJS.Timeout | undefined;
   private immediate: NodeJS.Immediate | undefined;
   private stopped = false;
@@ -31,13 +31,13 @@ export class Pump {
     this.world = world;
     this.speed = speed;
     this.onCrash = onCrash;
-    this.baseRealMs = this.lookedMs = performance.now();
+    this.baseRealMs = this.lastCheckMs = performance.now();
     this.baseVirtualMs = this.goalMs = world.nowMs;
   }
 
   /** Maps the current real time to `virtualMs`. The world catches up to it as fast as it can. */
   start(virtualMs = this.world.nowMs): void {
-    this.baseRealMs = this.lookedMs = performance.now();
+    this.baseRealMs = this.lastCheckMs = performance.now();
     this.baseVirtualMs = this.goalMs = virtualMs;
     this.wake();
   }
@@ -96,9 +96,9 @@ export class Pump {
     if (this.stopped) return;
     const began = performance.now();
     const clockMs = this.baseVirtualMs + (began - this.baseRealMs) * this.speed;
-    const goalMs = Math.min(clockMs, this.goalMs + (began - this.lookedMs) * this.speed * haste);
+    const goalMs = Math.min(clockMs, this.goalMs + (began - this.lastCheckMs) * this.speed * catchUpFactor);
     this.goalMs = goalMs;
-    this.lookedMs = began;
+    this.lastCheckMs = began;
     let count = 0;
     let late = false;
     try {
@@ -116,12 +116,12 @@ export class Pump {
       const { nowMs } = this.world;
       if (nowMs > this.baseVirtualMs) {
         this.goalMs = Math.min(goalMs, nowMs + 1000 * this.speed);
-        this.baseVirtualMs -= Math.max(0, clockMs - nowMs - longestDebtMs * this.speed);
+        this.baseVirtualMs -= Math.max(0, clockMs - nowMs - maxDebtMs * this.speed);
       }
       this.immediate = setImmediate(this.work);
       return;
     }
-    const dueMs = (this.world.nextEventMs - goalMs) / (goalMs < clockMs ? this.speed * haste : this.speed);
-    this.timer = setTimeout(this.work, Math.min(longestSleepMs, Math.max(shortestSleepMs, dueMs)));
+    const dueMs = (this.world.nextEventMs - goalMs) / (goalMs < clockMs ? this.speed * catchUpFactor : this.speed);
+    this.timer = setTimeout(this.work, Math.min(maxSleepMs, Math.max(minSleepMs, dueMs)));
   };
 }

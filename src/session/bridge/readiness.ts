@@ -5,7 +5,7 @@ interface StoredCondition {
   readonly type: string;
   readonly status: string;
 }
-interface StoredThing {
+interface StoredObject {
   readonly metadata?: { readonly name?: string; readonly namespace?: string };
   readonly spec?: { readonly holderIdentity?: string };
   readonly status?: { readonly conditions?: readonly StoredCondition[] };
@@ -32,10 +32,10 @@ export class Readiness {
     };
     if (data.revision <= this.revision) return;
     this.revision = data.revision;
-    for (const { key, value } of data.changes) this.note(key, value as StoredThing | null);
+    for (const { key, value } of data.changes) this.note(key, value as StoredObject | null);
   }
 
-  private note(key: string, value: StoredThing | null): void {
+  private note(key: string, value: StoredObject | null): void {
     if (key.startsWith('/registry/minions/')) {
       const name = key.slice('/registry/minions/'.length);
       if (isTrue(value, 'Ready')) this.waitingNodes.delete(name);
@@ -73,6 +73,6 @@ const needed = [
   '/registry/serviceaccounts/default/default',
 ];
 
-function isTrue(value: StoredThing | null, type: string): boolean {
+function isTrue(value: StoredObject | null, type: string): boolean {
   return value?.status?.conditions?.some((condition) => condition.type === type && condition.status === 'True') === true;
 }

@@ -14,7 +14,7 @@ const hopByHop = new Set([
   'expect',
 ]);
 /** Names that are unsafe as object keys and cannot be saved in a run. */
-const unspeakable = new Set(['__proto__', 'constructor', 'prototype']);
+const unsafeKeys = new Set(['__proto__', 'constructor', 'prototype']);
 
 /** The request line and headers; the body is added by `withBody`. */
 export function headOf(incoming: IncomingMessage, method = incoming.method ?? 'GET'): ExternalRequestHead {
@@ -24,7 +24,7 @@ export function headOf(incoming: IncomingMessage, method = incoming.method ?? 'G
   const query = mark < 0 ? [] : [...new URLSearchParams(url.slice(mark + 1))];
   const headers: Record<string, string> = {};
   for (const [name, value] of Object.entries(incoming.headers)) {
-    if (value === undefined || hopByHop.has(name) || name.startsWith('sec-websocket-') || unspeakable.has(name)) continue;
+    if (value === undefined || hopByHop.has(name) || name.startsWith('sec-websocket-') || unsafeKeys.has(name)) continue;
     headers[name] = Array.isArray(value) ? value.join(', ') : value;
   }
   return { method: method as ExternalRequestHead['method'], path, query, headers };
@@ -43,19 +43,19 @@ export function withBody(head: ExternalRequestHead, bytes: Buffer): ExternalRequ
 }
 
 /** How much of an oversized body is read and discarded. A client does not read the response while its upload is blocked. */
-const mostDroppedBytes = 256 * 1024 * 1024;
+const maxDroppedBytes = 256 * 1024 * 1024;
 
 /** Reads the whole body. Resolves to 'too large' as soon as it exceeds the limit. */
-export function readBytes(incoming: IncomingMessage, mostBytes: number): Promise<Buffer | 'too large' | 'gone'> {
+export function readBytes(incoming: IncomingMessage, maxBytes: number): Promise<Buffer | 'too large' | 'gone'> {
   return new Promise((resolve) => {
     let chunks: Buffer[] = [];
     let size = 0;
     incoming.on('data', (chunk: Buffer) => {
       size += chunk.length;
-      if (size <= mostBytes) return void chunks.push(chunk);
+      if (size <= maxBytes) return void chunks.push(chunk);
       chunks = [];
       resolve('too large');
-      if (size > mostBytes + mostDroppedBytes) incoming.destroy();
+      if (size > maxBytes + maxDroppedBytes) incoming.destroy();
     });
     incoming.on('end', () => resolve(Buffer.concat(chunks)));
     incoming.on('error', () => resolve('gone'));

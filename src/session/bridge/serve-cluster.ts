@@ -64,11 +64,11 @@ export interface ServedCluster {
 
 /** The cluster starts this far in the past, so that ages are never negative after boot. */
 const bootMs = 40_000;
-const longestBootMs = 240_000;
+const maxBootMs = 240_000;
 const sliceMs = 250;
-const mostToldProblems = 10;
+const maxReportedProblems = 10;
 
-const breathe = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+const yieldToEventLoop = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 export async function serveCluster(options: ServeOptions): Promise<ServedCluster> {
   // The descriptions for `kubectl explain`. The page loads them on demand.
@@ -123,7 +123,7 @@ export async function serveCluster(options: ServeOptions): Promise<ServedCluster
     world: run.world,
     control,
     identity,
-    remarks: remarksOn(options, replayed, urls),
+    remarks: startupNotes(options, replayed, urls),
     get run() {
       return run.run;
     },
@@ -148,7 +148,7 @@ function compare(options: ServeOptions, run: Run): void {
   }
 }
 
-function remarksOn(options: ServeOptions, replayed: Replayed | undefined, urls: ReturnType<typeof urlsOf>): readonly string[] {
+function startupNotes(options: ServeOptions, replayed: Replayed | undefined, urls: ReturnType<typeof urlsOf>): readonly string[] {
   const lines = [
     `serving ${[urls.https, urls.http].filter((url) => url !== undefined).join(' and ')}; foreign hosts and origins are refused`,
   ];
@@ -162,7 +162,7 @@ function remarksOn(options: ServeOptions, replayed: Replayed | undefined, urls: 
   if (problems.length > 0)
     lines.push(
       `${problems.length} things in it could not be done again, and the run went on without them:`,
-      ...problems.slice(0, mostToldProblems).map((problem) => `  ${problem}`),
+      ...problems.slice(0, maxReportedProblems).map((problem) => `  ${problem}`),
     );
   return lines;
 }
@@ -186,10 +186,9 @@ async function boot(run: RecordedRun, nowMs: () => number): Promise<void> {
   const watch = new Readiness(opened.nodes, opened.addons);
   world.onTrace((event) => watch.see(event));
   while (!watch.up) {
-    if (world.nowMs >= longestBootMs)
-      throw new Error(`the cluster is not up after ${longestBootMs / 1000} virtual seconds: ${watch.describe()}`);
+    if (world.nowMs >= maxBootMs) throw new Error(`the cluster is not up after ${maxBootMs / 1000} virtual seconds: ${watch.describe()}`);
     world.run(world.nowMs + sliceMs);
-    if (world.nowMs % 2000 === 0) await breathe();
+    if (world.nowMs % 2000 === 0) await yieldToEventLoop();
   }
   // The trace is no longer needed.
   world.onTrace(undefined as never);
@@ -220,7 +219,7 @@ async function replay(run: RecordedRun, lines: Iterable<SavedLine>, tell: ((mome
     while (run.nowMs < untilMs) {
       run.advance(Math.min(untilMs, run.nowMs + 4 * sliceMs));
       tell?.(run.nowMs);
-      await breathe();
+      await yieldToEventLoop();
     }
     if (!('input' in line)) continue;
     const { command } = line.input;

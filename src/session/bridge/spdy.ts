@@ -33,8 +33,8 @@ export const headerDictionary = Buffer.concat([
 const kinds = { synStream: 1, synReply: 2, rstStream: 3, settings: 4, ping: 6, goAway: 7, headers: 8, windowUpdate: 9 } as const;
 const finFlag = 1;
 /** A name or a block longer than this is an attack. */
-const mostFrameBytes = 1 << 20;
-const mostStreams = 1000;
+const maxFrameBytes = 1 << 20;
+const maxStreams = 1000;
 
 function control(kind: number, flags: number, ...parts: readonly Buffer[]): Buffer {
   const content = Buffer.concat(parts);
@@ -97,7 +97,7 @@ export class SpdySession {
     this.pending = this.pending.length === 0 ? data : Buffer.concat([this.pending, data]);
     while (!this.closed && this.pending.length >= 8) {
       const length = this.pending.readUInt32BE(4) & 0xffffff;
-      if (length > mostFrameBytes) return this.close();
+      if (length > maxFrameBytes) return this.close();
       if (this.pending.length < 8 + length) return;
       const frame = this.pending.subarray(0, 8 + length);
       this.pending = this.pending.subarray(8 + length);
@@ -159,7 +159,7 @@ export class SpdySession {
   private async open(content: Buffer, flags: number): Promise<void> {
     const id = content.readUInt32BE(0) & 0x7fffffff;
     const headers = await this.readHeaders(content.subarray(10));
-    if (this.streams.has(id) || this.streams.size >= mostStreams || (id & 1) === 0) {
+    if (this.streams.has(id) || this.streams.size >= maxStreams || (id & 1) === 0) {
       this.carrier.write(control(kinds.rstStream, 0, word(id), word(3)));
       return;
     }
@@ -194,7 +194,7 @@ export class SpdySession {
     this.inflated = [];
     await new Promise<void>((resolve, reject) => this.inflate.write(block, (error) => (error ? reject(error) : resolve())));
     const bytes = Buffer.concat(this.inflated);
-    if (bytes.length > mostFrameBytes) throw new Error('headers are too long');
+    if (bytes.length > maxFrameBytes) throw new Error('headers are too long');
     const headers = new Map<string, string>();
     let at = 0;
     const text = (): string => {

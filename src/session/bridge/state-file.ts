@@ -28,7 +28,7 @@ const reachedSchema = v.strictObject({ momentMs: moment });
 
 const pieceBytes = 1024 * 1024;
 /** Fits the largest recorded body even if JSON escapes every character to six. */
-const mostLineBytes = 256 * 1024 * 1024;
+const maxLineBytes = 256 * 1024 * 1024;
 const newline = 0x0a;
 
 /** Yields undefined for an oversized line, without holding it in memory. */
@@ -38,10 +38,10 @@ function* linesOf(path: string): Generator<string | undefined> {
   let length = 0;
   const add = (part: Buffer): void => {
     length += part.length;
-    if (length <= mostLineBytes) parts.push(part);
+    if (length <= maxLineBytes) parts.push(part);
   };
   const take = (): string | undefined => {
-    const text = length > mostLineBytes ? undefined : Buffer.concat(parts).toString('utf8');
+    const text = length > maxLineBytes ? undefined : Buffer.concat(parts).toString('utf8');
     parts = [];
     length = 0;
     return text;
@@ -145,7 +145,7 @@ export class StateWriter {
     try {
       // Remove the remains of an interrupted write.
       ftruncateSync(file, this.size);
-      const bytes = Buffer.from(`${this.endsWhole(file) ? '' : '\n'}${lines.join('\n')}\n`, 'utf8');
+      const bytes = Buffer.from(`${this.endsWithNewline(file) ? '' : '\n'}${lines.join('\n')}\n`, 'utf8');
       let written = 0;
       try {
         while (written < bytes.length) written += this.write(file, bytes, written, bytes.length - written, this.size + written);
@@ -160,7 +160,7 @@ export class StateWriter {
   }
 
   /** A killed process may leave half a line, and files in the old format end without a newline. */
-  private endsWhole(file: number): boolean {
+  private endsWithNewline(file: number): boolean {
     if (this.size === 0) return true;
     const last = Buffer.alloc(1);
     readSync(file, last, 0, 1, this.size - 1);

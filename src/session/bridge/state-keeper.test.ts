@@ -33,12 +33,12 @@ describe('a disk that fills up', () => {
     const run: Run = { version: 1, preset: 'bare', seed: 1, epochMs: 1767225600000, inputs: [] };
     const recorded = new RecordedRun(openCluster, run);
     const disk = new SmallDisk(0);
-    const said: string[] = [];
+    const output: string[] = [];
     const keeper = new StateKeeper(
       path,
       recorded,
       { run, identity: makeIdentity(['localhost']) },
-      { say: (text) => said.push(text), write: disk.write },
+      { say: (text) => output.push(text), write: disk.write },
     );
     const lines: string[] = [];
     const type = (count: number) => {
@@ -52,7 +52,7 @@ describe('a disk that fills up', () => {
 
     type(3);
     expect(keeper.save()).toBe(false);
-    expect(said).toEqual([expect.stringMatching(/cannot save to .*ENOSPC.*goes on/)]);
+    expect(output).toEqual([expect.stringMatching(/cannot save to .*ENOSPC.*goes on/)]);
     disk.roomBytes = 100_000;
     expect(keeper.save()).toBe(true);
     expect(saved()).toEqual(lines);
@@ -65,7 +65,7 @@ describe('a disk that fills up', () => {
     type(1);
     keeper.close();
     expect(saved()).toEqual(lines);
-    expect(said).toHaveLength(4);
+    expect(output).toHaveLength(4);
     expect(readHead(path)?.run).toEqual(run);
   });
 });

@@ -283,9 +283,9 @@ class StreamProxy {
           } else if (type === 'resize') stream.onData = (data) => command.resize(data.toString('utf8'));
           wanted.delete(type);
           if (wanted.size > 0 || held === undefined) return;
-          const acts = held;
+          const heldActions = held;
           held = undefined;
-          for (const act of acts) act();
+          for (const act of heldActions) act();
         });
       },
       reject: (code, body, type) => reject(upgrade.socket, code, body, type),

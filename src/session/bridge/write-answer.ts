@@ -5,7 +5,7 @@ import type { ExternalResponse } from '../protocol.ts';
 import type { Listener } from './external-requests.ts';
 
 /** Whether to indent the JSON: for clients that people read directly, and always for /version and the root path. */
-export function isForReading({ url = '', headers }: IncomingMessage): boolean {
+export function wantsPrettyJson({ url = '', headers }: IncomingMessage): boolean {
   const [path, query] = url.split('?');
   const asked = new URLSearchParams(query).get('pretty');
   if (asked !== null && asked !== '') return /^(1|t|true)$/i.test(asked);

@@ -77,7 +77,7 @@ function number(name: string, text: string, least: number, most: number, whole: 
 }
 
 /** Rejects flags that conflict with `--page`: the page controls the cluster, its speed and its recording. */
-function refuseWithPage(given: Readonly<Record<string, unknown>>): void {
+function rejectFlagsWithPage(given: Readonly<Record<string, unknown>>): void {
   for (const name of ['preset', 'nodes', 'plain', 'seed', 'state', 'http', 'apply', 'record'])
     if (given[name] !== undefined) throw new ServeFlagsError(`--${name} does not go with --page: the page has its own`);
   if (given['https'] === false) throw new ServeFlagsError('--no-https does not go with --page: kubectl needs HTTPS');
@@ -100,7 +100,7 @@ export function readServeFlags(args: readonly string[]): ServeFlags | 'help' {
     throw new ServeFlagsError(
       `--http asks nobody who they are: with --host ${host} anyone on the network would be the administrator. Leave one of them out`,
     );
-  if (given.page !== undefined) refuseWithPage(given);
+  if (given.page !== undefined) rejectFlagsWithPage(given);
   if (given.https === false && given.http === undefined) throw new ServeFlagsError('--no-https without --http leaves nothing to serve');
   return {
     preset,

@@ -92,14 +92,14 @@ async function applyAll({ control }: ServedCluster, paths: readonly string[]): P
 
 async function serveRun(): Promise<void> {
   if (options === 'help') return;
-  let toldMs = 0;
+  let lastPrintedMs = 0;
   const cluster = await serveCluster({
     ...options,
     ...(options.plain === true || preset === 'conformance' ? {} : { equipped: true }),
     onCrash: crash,
     onReplay: (momentMs) => {
-      if (momentMs - toldMs < 600_000) return;
-      toldMs = momentMs;
+      if (momentMs - lastPrintedMs < 600_000) return;
+      lastPrintedMs = momentMs;
       console.error(`playing the saved run: ${Math.round(momentMs / 60_000)} virtual minutes`);
     },
     onNotice: (text) => console.error(text),

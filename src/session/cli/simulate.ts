@@ -98,11 +98,11 @@ function replayOf(job: Job): string {
 
 const seconds = (ms: number): string => `${(ms / 1000).toFixed(3).padStart(9)} s`;
 
-function tellFaults(faults: readonly PlannedFault[], fromMs: number): void {
+function printFaults(faults: readonly PlannedFault[], fromMs: number): void {
   for (const { atMs, fault } of faults) console.log(`  ${seconds(fromMs + atMs)} ${JSON.stringify(fault)}`);
 }
 
-function report(job: Job, outcome: Outcome, tellAll: boolean): void {
+function report(job: Job, outcome: Outcome, isVerbose: boolean): void {
   const wall = `${(outcome.wallMs / 1000).toFixed(1)} s`;
   if ('crash' in outcome) {
     console.log(`seed ${outcome.seed}: CRASHED after ${wall}: ${outcome.crash}`);
@@ -113,15 +113,15 @@ function report(job: Job, outcome: Outcome, tellAll: boolean): void {
   const operations = Object.entries(result.operations)
     .map(([name, count]) => `${count} ${name}`)
     .join(', ');
-  if (tellAll) tellFaults(result.faults, result.faultsFromMs);
+  if (isVerbose) printFaults(result.faults, result.faultsFromMs);
   const shape = typeof result.shape === 'string' ? result.shape : JSON.stringify(result.shape).replaceAll('"', '');
   const verdict = result.violations.length === 0 ? 'ok' : 'VIOLATED';
   const line = `seed ${result.seed}: ${verdict}, ${shape}, ${result.faults.length} faults, ${Math.round(result.virtualMs / 1000)} virtual s in ${wall}, ${operations}`;
-  console.log(tellAll ? `${line}, ${result.steps} steps, ${result.events} events, hash ${result.hash}` : line);
-  for (const violation of result.violations.slice(0, tellAll ? Infinity : 3))
+  console.log(isVerbose ? `${line}, ${result.steps} steps, ${result.events} events, hash ${result.hash}` : line);
+  for (const violation of result.violations.slice(0, isVerbose ? Infinity : 3))
     console.log(`  ${seconds(violation.atMs)} ${violation.checker}: ${violation.text}`);
   if (result.violations.length > 0) console.log(`  replay: ${replayOf(job)}`);
-  if (tellAll && job.bug === undefined) console.log(`  open in the page: ${linkOf(result)}`);
+  if (isVerbose && job.bug === undefined) console.log(`  open in the page: ${linkOf(result)}`);
 }
 
 /** The fragment to append to the URL of `npm start`. */
@@ -141,7 +141,7 @@ function shrink(job: Job, result: SimulationResult): void {
     return fails;
   });
   console.log(`seed ${job.seed}: ${faults.length} of ${result.faults.length} faults are enough (${runs} runs):`);
-  tellFaults(faults, result.faultsFromMs);
+  printFaults(faults, result.faultsFromMs);
   if (job.bug === undefined) console.log(`seed ${job.seed}: with these, in the page: ${linkOf(smallest)}`);
 }
 
@@ -175,13 +175,13 @@ class Summary {
 }
 
 /** Threads are replaced after this many seeds, so that leaked memory does not add up. */
-const mostSeedsPerThread = 250;
+const maxSeedsPerThread = 250;
 
 /** Four times V8's default (48 MB): each collection copies what is still in use, so fewer of them copy less. About 3 % of a seed. */
 const youngGenerationMb = 192;
 
 /** A worker thread and its current job. If it dies (e.g. out of memory), only that seed fails. */
-class Bench {
+class WorkerSlot {
   private worker: Worker | undefined;
   private done = 0;
   /** Receives the outcome of the current job. */
@@ -189,18 +189,18 @@ class Bench {
 
   run(job: Job): Promise<Outcome> {
     const began = performance.now();
-    const worker = (this.worker ??= this.hire());
+    const worker = (this.worker ??= this.startWorker());
     return new Promise((resolve) => {
       this.end = (outcome) => {
         this.end = undefined;
-        if (++this.done % mostSeedsPerThread === 0 || 'crash' in outcome) this.close();
+        if (++this.done % maxSeedsPerThread === 0 || 'crash' in outcome) this.close();
         resolve({ ...outcome, seed: job.seed, wallMs: performance.now() - began });
       };
       worker.postMessage(job);
     });
   }
 
-  private hire(): Worker {
+  private startWorker(): Worker {
     const worker = new Worker(new URL(import.meta.url), {
       workerData: 'simulate',
       resourceLimits: { maxYoungGenerationSizeMb: youngGenerationMb },
@@ -223,12 +223,12 @@ class Bench {
 /** Runs jobs on `threads` threads and reports the outcomes in order. Abandons the rest when `onOutcome` returns 'stop'. */
 async function runAll(jobs: readonly Job[], threads: number, onOutcome: (job: Job, outcome: Outcome) => 'go-on' | 'stop'): Promise<void> {
   const outcomes = new Map<number, Outcome>();
-  const benches = Array.from({ length: Math.min(threads, jobs.length) }, () => new Bench());
+  const benches = Array.from({ length: Math.min(threads, jobs.length) }, () => new WorkerSlot());
   let next = 0;
   let shown = 0;
   let stopped = false;
   await new Promise<void>((resolve) => {
-    const work = async (bench: Bench): Promise<void> => {
+    const work = async (bench: WorkerSlot): Promise<void> => {
       while (!stopped && next < jobs.length) {
         const at = next++;
         outcomes.set(at, await bench.run(jobs[at] as Job));

@@ -151,7 +151,7 @@ function view(text: string, directives: ReadonlySet<string>): string {
   return lines.join('\n');
 }
 
-function tellDifference(step: Step, wanted: string, got: string): void {
+function printDifference(step: Step, wanted: string, got: string): void {
   console.log(`    line ${step.line}: kubectl ${step.args.join(' ').slice(0, 160)}`);
   const a = wanted.split('\n');
   const b = got.split('\n');
@@ -183,7 +183,7 @@ function replay(file: string): { readonly passed: number; readonly failed: numbe
     if (got === wanted) passed++;
     else if (!explained.has(`${file} ${step.args.join(' ')}`)) {
       failed++;
-      tellDifference(step, wanted, got);
+      printDifference(step, wanted, got);
     }
   }
   return { passed, failed, played: { file, link: encodeLink({ run: live.run, momentMs: live.nowMs }), commands } };

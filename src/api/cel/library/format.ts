@@ -25,7 +25,7 @@ class FormatValue implements OpaqueValue {
   }
 }
 
-const unless =
+const checkWith =
   (fits: (text: string) => boolean, problem: string): Check =>
   (text) =>
     fits(text) ? [] : [problem];
@@ -53,10 +53,10 @@ const formats: Readonly<Record<string, Check>> = {
     const url = parseUrl(text);
     return typeof url === 'string' ? [url] : [];
   },
-  uuid: unless((text) => /^[0-9a-fA-F]{8}(-?[0-9a-fA-F]{4}){3}-?[0-9a-fA-F]{12}$/.test(text), 'does not match the UUID format'),
-  byte: unless((text) => decodeBase64Bytes(text) !== undefined, 'invalid base64'),
-  date: unless((text) => /^\d{4}-\d\d-\d\d$/.test(text) && isTime(`${text}T00:00:00Z`), 'invalid date'),
-  datetime: unless(isTime, 'invalid datetime'),
+  uuid: checkWith((text) => /^[0-9a-fA-F]{8}(-?[0-9a-fA-F]{4}){3}-?[0-9a-fA-F]{12}$/.test(text), 'does not match the UUID format'),
+  byte: checkWith((text) => decodeBase64Bytes(text) !== undefined, 'invalid base64'),
+  date: checkWith((text) => /^\d{4}-\d\d-\d\d$/.test(text) && isTime(`${text}T00:00:00Z`), 'invalid date'),
+  datetime: checkWith(isTime, 'invalid datetime'),
 };
 
 /** Made when it is first needed. */

@@ -32,8 +32,8 @@ export function applyJsonPatch(target: Json, patch: Json): JsonPatchResult {
     if ('value' in operation === false && (op === 'add' || op === 'replace' || op === 'test')) Object.assign(operation, { value: null });
     if (op === 'copy') {
       copied += JSON.stringify(valueAt(copy, operation.from) ?? null).length;
-      if (copied > mostCopiedBytes)
-        return { problem: `Unable to copy, the accumulated size increase of copy is ${copied}, exceeding the limit ${mostCopiedBytes}` };
+      if (copied > maxCopiedBytes)
+        return { problem: `Unable to copy, the accumulated size increase of copy is ${copied}, exceeding the limit ${maxCopiedBytes}` };
     }
     // A missing value tests equal to null if its parent exists.
     if (
@@ -52,7 +52,7 @@ export function applyJsonPatch(target: Json, patch: Json): JsonPatchResult {
 }
 
 /** As the API server limits it, so that copies of copies do not fill its memory. */
-const mostCopiedBytes = 3 * 1024 * 1024;
+const maxCopiedBytes = 3 * 1024 * 1024;
 
 /** Negative list indexes count from the end. A non-numeric index is invalid. */
 function placeInList(root: Json, { op, path }: Operation): string {

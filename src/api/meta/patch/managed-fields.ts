@@ -127,15 +127,15 @@ export function trackUpdate(live: ApiObject | undefined, object: ApiObject, sche
   const fields = kept.union(changed);
   const isSame = changed.isEmpty && removed.intersection(mine.fields).isEmpty;
   const entry = isSame ? mine.entry : { ...mine.entry, time: writer.time };
-  return write(object, withoutAncients([...others, { entry, fields }]));
+  return write(object, mergeOldestUpdates([...others, { entry, fields }]));
 }
 
-const mostUpdaters = 10;
+const maxUpdaters = 10;
 
 /** If there are too many Update entries, merges the oldest ones per API version. */
-function withoutAncients(owned: readonly Owned[]): readonly Owned[] {
+function mergeOldestUpdates(owned: readonly Owned[]): readonly Owned[] {
   const updaters = owned.filter(({ entry, fields }) => entry.operation === 'Update' && !fields.isEmpty);
-  let surplus = updaters.length - mostUpdaters;
+  let surplus = updaters.length - maxUpdaters;
   if (surplus <= 0) return owned;
   updaters.sort((a, b) => order(a.entry.time ?? '', b.entry.time ?? '') || order(a.entry.manager, b.entry.manager));
   const merged = new Map<string, Owned>();
@@ -182,20 +182,20 @@ export function applyServerSide(
 
   const differing = ownable(changedFields(asJson(live), mergeTyped(asJson(live), asJson(config), schema), schema), writer);
   const clashes = others.map((other) => other.fields.intersection(wanted).intersection(differing));
-  const pardoned =
+  const allowedConflicts =
     !force && writer.manager === 'kubectl' && clashes.some((each) => !each.isEmpty) ? appliedBefore(live, schema) : new FieldSet();
   const conflicts: Conflict[] = [];
   for (const [index, other] of others.entries()) {
-    for (const path of (clashes[index] as FieldSet).difference(pardoned).paths())
+    for (const path of (clashes[index] as FieldSet).difference(allowedConflicts).paths())
       conflicts.push({ manager: other.entry.manager, message: describeConflict(other.entry, applied.apiVersion), field: pathText(path) });
   }
   if (conflicts.length > 0 && !force) return { conflicts, message: conflictText(conflicts) };
 
   let merged: Json = mergeTyped(asJson(live), asJson(config), schema);
   // Remove the fields that this manager dropped and no other manager owns.
-  const others_ = others.reduce((sum, each) => sum.union(each.fields), new FieldSet());
-  const givenUp = (mine?.fields ?? new FieldSet()).difference(wanted).difference(others_);
-  const droppable = leavesOf(givenUp, wanted.union(others_));
+  const fieldsOfOthers = others.reduce((sum, each) => sum.union(each.fields), new FieldSet());
+  const givenUp = (mine?.fields ?? new FieldSet()).difference(wanted).difference(fieldsOfOthers);
+  const droppable = leavesOf(givenUp, wanted.union(fieldsOfOthers));
   merged = removeFields(merged, schema, droppable) ?? {};
   const object = merged as unknown as ApiObject;
   const rest = others.map((each, index) => ({ entry: each.entry, fields: each.fields.difference(clashes[index] as FieldSet) }));
@@ -211,7 +211,7 @@ export function applyServerSide(
 /** The dropped fields that have no owned field below them. */
 function leavesOf(fields: FieldSet, owned: FieldSet): FieldSet {
   const result = new FieldSet();
-  result.member = fields.member && !hasBelow(owned);
+  result.member = fields.member && !hasChildren(owned);
   for (const [element, child] of fields.children) {
     const inner = leavesOf(child, owned.children.get(element) ?? new FieldSet());
     if (!inner.isEmpty) result.children.set(element, inner);
@@ -219,7 +219,7 @@ function leavesOf(fields: FieldSet, owned: FieldSet): FieldSet {
   return result;
 }
 
-function hasBelow(fields: FieldSet): boolean {
+function hasChildren(fields: FieldSet): boolean {
   for (const child of fields.children.values()) if (!child.isEmpty) return true;
   return false;
 }

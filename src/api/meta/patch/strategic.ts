@@ -127,7 +127,7 @@ function ordered(list: readonly Json[], order: readonly Json[], server: readonly
     return (item) => ids.findIndex((each) => equal(each, idOf(item)));
   };
   const wanted = rankIn(order);
-  const stood = rankIn(server);
+  const serverRank = rankIn(server);
   const named = list.filter((item) => wanted(item) >= 0).sort((a, b) => wanted(a) - wanted(b));
   const serverOnly = list.filter((item) => wanted(item) < 0);
   if (serverOnly.length === 0) return named;
@@ -139,7 +139,7 @@ function ordered(list: readonly Json[], order: readonly Json[], server: readonly
     const theirs = named[right] as Json;
     if (right >= named.length) result.push(serverOnly[left++] as Json);
     else if (left >= serverOnly.length) result.push(named[right++] as Json);
-    else if (stood(theirs) >= 0 && stood(mine) < stood(theirs)) result.push(serverOnly[left++] as Json);
+    else if (serverRank(theirs) >= 0 && serverRank(mine) < serverRank(theirs)) result.push(serverOnly[left++] as Json);
     else result.push(named[right++] as Json);
   }
   return result;

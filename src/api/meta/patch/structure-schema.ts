@@ -14,7 +14,7 @@ const pointers = new Set([
   'core.v1.Endpoint.targetRef',
 ]);
 
-const takes: Readonly<Partial<Record<Shape['kind'], PatchSchema['takes']>>> = {
+const valueTypes: Readonly<Partial<Record<Shape['kind'], PatchSchema['takes']>>> = {
   string: 'string',
   bytes: 'string',
   time: 'string',
@@ -66,7 +66,7 @@ function shapeSchema(shape: Shape): PatchSchema {
   const items = shape.kind === 'list' ? shape.items : undefined;
   return {
     patchStrategy: [],
-    takes: takes[shape.kind],
+    takes: valueTypes[shape.kind],
     field: () => (values === undefined ? undefined : shapeSchema(values)),
     item: () => (items === undefined ? undefined : shapeSchema(items)),
     ...(shape.kind === 'map' ? { mapType: 'granular' as const } : {}),

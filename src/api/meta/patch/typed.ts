@@ -147,13 +147,13 @@ export function removedFields(before: Json | undefined, after: Json, schema: Pat
 /** As fieldsOf, with maps and lists themselves. */
 function everyField(value: Json, schema: PatchSchema | undefined): FieldSet {
   const fields = new FieldSet();
-  const walk = (each: Json, its: PatchSchema | undefined, into: FieldSet): void => {
+  const walk = (each: Json, valueSchema: PatchSchema | undefined, into: FieldSet): void => {
     into.member = true;
-    const shape = shapeOf(each, its);
+    const shape = shapeOf(each, valueSchema);
     if (shape === 'map')
-      for (const [key, inner] of Object.entries(each as JsonObject)) walk(inner, its?.field(key), into.child(`f:${key}`));
+      for (const [key, inner] of Object.entries(each as JsonObject)) walk(inner, valueSchema?.field(key), into.child(`f:${key}`));
     else if (shape === 'list-map' || shape === 'list-set')
-      for (const item of each as readonly Json[]) walk(item, its?.item(), into.child(itemElement(item, its)));
+      for (const item of each as readonly Json[]) walk(item, valueSchema?.item(), into.child(itemElement(item, valueSchema)));
   };
   walk(value, schema, fields);
   return fields;

@@ -22,7 +22,7 @@ export interface Conversation {
   idOf(name: string): string;
 }
 
-export function converse(cluster: TestCluster): Conversation {
+export function rpcHelpers(cluster: TestCluster): Conversation {
   return {
     call: <T>(member: number, method: string, body: unknown = {}) =>
       cluster.run((_, etcd) => etcd.call<T>(member, method, body, 20_000), 30_000),

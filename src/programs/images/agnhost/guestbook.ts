@@ -6,20 +6,20 @@ import type { HttpRequest, HttpResponse } from '../../../wire/http.ts';
 import type { Flags } from './flags.ts';
 import { get, isRefusal, query, reply, serveOn } from './serve.ts';
 
-interface Book {
+interface Guestbook {
   readonly store: Map<string, string>;
   readonly replicas: string[];
   readonly backendPort: number;
 }
 
 export function* serveGuestbook(host: Host, flags: Flags): Task<number> {
-  const book: Book = { store: new Map(), replicas: [], backendPort: flags.number('backend-port', 6379) };
+  const book: Guestbook = { store: new Map(), replicas: [], backendPort: flags.number('backend-port', 6379) };
   const primary = flags.text('replicaof', '');
   if (primary !== '') host.tasks.spawn('register', register(host, book, primary));
   return yield* serveOn(host, [{ port: flags.number('http-port', 80) }], (request) => answer(host, book, request));
 }
 
-function* register(host: Host, book: Book, primary: string): Task<void> {
+function* register(host: Host, book: Guestbook, primary: string): Task<void> {
   const target = `${primary}:${book.backendPort}`;
   for (let n = 0; n < 15; n++) {
     try {
@@ -36,7 +36,7 @@ function* register(host: Host, book: Book, primary: string): Task<void> {
   throw new Error('Timed out while registering to primary.');
 }
 
-function* answer(host: Host, book: Book, request: HttpRequest): Task<HttpResponse> {
+function* answer(host: Host, book: Guestbook, request: HttpRequest): Task<HttpResponse> {
   const key = query(request, 'key');
   const value = query(request, 'value');
   host.output.error(`GET ${request.path}?${request.query.map(([name, each]) => `${name}=${each}`).join('&')}\n`);
@@ -65,7 +65,7 @@ function* answer(host: Host, book: Book, request: HttpRequest): Task<HttpRespons
   }
 }
 
-function* forward(host: Host, book: Book, cmd: string, key: string, value: string): Task<HttpResponse> {
+function* forward(host: Host, book: Guestbook, cmd: string, key: string, value: string): Task<HttpResponse> {
   if (cmd !== 'get' && cmd !== 'set') return reply(400, `unsupported cmd: '${cmd}'\n`);
   if (cmd === 'set' && key === '') return reply(400, 'cannot set with empty key.\n');
   try {

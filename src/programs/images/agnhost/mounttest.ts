@@ -47,9 +47,9 @@ export function* runMounttest(host: Host, flags: Flags): Task<number> {
       say(`error writing new file "${file}": ${error instanceof Error ? error.message : String(error)}`);
     }
   }
-  const moded = path('file_mode');
-  look(moded, 'Stat', (attributes, isFolder) =>
-    say(`mode of file "${moded}": ${typeText(attributes, isFolder)}${permissionText(attributes, isFolder)}`),
+  const modePath = path('file_mode');
+  look(modePath, 'Stat', (attributes, isFolder) =>
+    say(`mode of file "${modePath}": ${typeText(attributes, isFolder)}${permissionText(attributes, isFolder)}`),
   );
   const permitted = path('file_perm');
   look(permitted, 'Stat', (attributes, isFolder) => say(`perms of file "${permitted}": -${permissionText(attributes, isFolder)}`));
@@ -66,10 +66,10 @@ export function* runMounttest(host: Host, flags: Flags): Task<number> {
 }
 
 /** Every two seconds; false when the last try could not read it. */
-function* readInLoop(host: Host, file: string, patienceMs: number, breakOnExpected: boolean): Task<boolean> {
+function* readInLoop(host: Host, file: string, timeoutMs: number, breakOnExpected: boolean): Task<boolean> {
   const startedMs = host.clock.nowMs();
   let isRead = false;
-  for (; host.clock.nowMs() - startedMs < patienceMs; yield* host.clock.sleep(2000)) {
+  for (; host.clock.nowMs() - startedMs < timeoutMs; yield* host.clock.sleep(2000)) {
     const text = textOf(host, file);
     isRead = text !== undefined;
     if (text === undefined) {

@@ -50,10 +50,10 @@ function* endLater(host: Host, terminate: Latch, delaySeconds: number): Task<voi
 }
 
 function answerDatagram(host: Host, text: string, remote: string): string | undefined {
-  const said = text.trim();
-  if (/^host(n|N)ame$/.test(said)) return host.hostname;
-  if (said.startsWith('echo ')) return said.slice(5);
-  if (said === 'clientip') return remote;
+  const trimmed = text.trim();
+  if (/^host(n|N)ame$/.test(trimmed)) return host.hostname;
+  if (trimmed.startsWith('echo ')) return trimmed.slice(5);
+  if (trimmed === 'clientip') return remote;
   return undefined;
 }
 
@@ -136,9 +136,9 @@ function* dial(host: Host, request: HttpRequest): Task<HttpResponse> {
   for (let n = 0; n < tries; n++) {
     try {
       if (protocol === 'udp') {
-        const said = yield* ask(host, target, what);
-        if (said === undefined) errors.push("reading from udp connection failed. err:'read udp: i/o timeout'");
-        else responses.push(said);
+        const trimmed = yield* ask(host, target, what);
+        if (trimmed === undefined) errors.push("reading from udp connection failed. err:'read udp: i/o timeout'");
+        else responses.push(trimmed);
       } else responses.push((yield* get(host, target, what)).body);
     } catch (error) {
       if (!isRefusal(error)) throw error;

@@ -77,8 +77,8 @@ export function openDatagrams(host: Host, port: number, answer: (text: string, r
             for (;;) {
               const message = yield* connection.receive();
               if (message === undefined) return;
-              const said = answer(typeof message === 'string' ? message : '', connection.remote);
-              if (said !== undefined) connection.send(said, said);
+              const response = answer(typeof message === 'string' ? message : '', connection.remote);
+              if (response !== undefined) connection.send(response, response);
             }
           })(),
         );

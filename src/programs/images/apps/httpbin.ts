@@ -15,8 +15,8 @@ function describe({ headers, query, path, method, body }: HttpRequest): object {
   const titled = Object.fromEntries(
     Object.entries(headers).map(([name, value]) => [name.replace(/(^|-)[a-z]/g, (letter) => letter.toUpperCase()), value]),
   );
-  const told = { args: Object.fromEntries(query), headers: titled, url: `http://${headers['host'] ?? 'localhost'}${path}` };
-  return method === 'GET' ? told : { ...told, data: typeof body === 'string' ? body : JSON.stringify(body ?? '') };
+  const echoed = { args: Object.fromEntries(query), headers: titled, url: `http://${headers['host'] ?? 'localhost'}${path}` };
+  return method === 'GET' ? echoed : { ...echoed, data: typeof body === 'string' ? body : JSON.stringify(body ?? '') };
 }
 
 export const httpbin: Program = {

@@ -42,9 +42,9 @@ const interpreterNamed = (name: string): Program => ({
     if (first === '-m' && /^(http\.server|SimpleHTTPServer)$/.test(args[1] ?? ''))
       return yield* serveFolder(host, Number(args.find((arg) => /^\d+$/.test(arg)) ?? 8000));
     const code = args[args.findIndex((arg) => /^(-c|-e|-wle|-r|--eval)$/.test(arg)) + 1];
-    const said = args.some((arg) => /^(-c|-e|-wle|-r|--eval)$/.test(arg)) ? evaluateOneLiner(code ?? '') : undefined;
-    if (said !== undefined) {
-      host.output.write(`${said}\n`);
+    const output = args.some((arg) => /^(-c|-e|-wle|-r|--eval)$/.test(arg)) ? evaluateOneLiner(code ?? '') : undefined;
+    if (output !== undefined) {
+      host.output.write(`${output}\n`);
       return 0;
     }
     return yield* playProgram(host, name, args);

@@ -104,7 +104,7 @@ const shellNamed = (name: string): Program => ({
     try {
       const client = yield* SessionClient.connect<string, string>(host, protocol, target, Number(port));
       if (at >= 0) host.output.write(`${yield* client.ask(args[at + 1] ?? '', 'eval')}\n`);
-      else yield* converse(host, client);
+      else yield* runPrompt(host, client);
       client.close();
       return 0;
     } catch (error) {
@@ -116,7 +116,7 @@ const shellNamed = (name: string): Program => ({
   },
 });
 
-function* converse(host: Host, client: SessionClient<string, string>): Task<void> {
+function* runPrompt(host: Host, client: SessionClient<string, string>): Task<void> {
   const prompt = host.env['TERRARIUM_TTY'] === undefined ? '' : 'test> ';
   host.output.write(prompt);
   for (let text = yield* host.input.read(); text !== undefined; text = yield* host.input.read()) {

@@ -7,7 +7,7 @@ import { DnsError } from '../../../wire/dns-resolver.ts';
 import { imageProgram } from '../image-content.ts';
 import { SessionClient } from './session-server.ts';
 import type { SqlResult } from './sql-engine.ts';
-import { isOwnAddress, type Kept, serveSql, type SqlAnswer, type SqlQuestion } from './sql-server.ts';
+import { isOwnAddress, type StoredData, serveSql, type SqlAnswer, type SqlQuestion } from './sql-server.ts';
 import { SqlSyntaxError, type Value } from './sql-syntax.ts';
 
 const protocol = 'mysql';
@@ -16,7 +16,7 @@ const path = '/var/lib/mysql/ibdata1';
 /** MariaDB's image takes its variables by both names. */
 const variable = ({ env }: Host, name: string): string | undefined => env[`MYSQL_${name}`] ?? env[`MARIADB_${name}`];
 
-function initialise(host: Host): Kept | undefined {
+function initialise(host: Host): StoredData | undefined {
   const root = variable(host, 'ROOT_PASSWORD') ?? '';
   const mayBeOpen = ['ALLOW_EMPTY_PASSWORD', 'ALLOW_EMPTY_ROOT_PASSWORD', 'RANDOM_ROOT_PASSWORD'].some(
     (name) => (variable(host, name) ?? '') !== '',
@@ -42,7 +42,7 @@ const serverNamed = (name: string): Program => ({
       host.output.error(`${formatMicroTime(host.clock.wallMs())} 0 [System] [${code}] [Server] ${text}\n`);
     host.usage.memoryBytes = 380_000_000;
     note('Note', `Entrypoint script for ${product} Server ${version} started.`);
-    let kept = host.disk.read(path) as Kept | undefined;
+    let kept = host.disk.read(path) as StoredData | undefined;
     if (kept === undefined) {
       kept = initialise(host);
       if (kept === undefined) {

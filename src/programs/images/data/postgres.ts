@@ -8,7 +8,7 @@ import { imageProgram } from '../image-content.ts';
 import { connectProblem } from './redis.ts';
 import { SessionClient } from './session-server.ts';
 import type { SqlResult } from './sql-engine.ts';
-import { type Kept, serveSql, type SqlAnswer, type SqlQuestion } from './sql-server.ts';
+import { type StoredData, serveSql, type SqlAnswer, type SqlQuestion } from './sql-server.ts';
 import { SqlSyntaxError, type Value } from './sql-syntax.ts';
 
 const protocol = 'postgres';
@@ -28,7 +28,7 @@ const withoutPassword = `Error: Database is uninitialized and superuser password
 const stamp = (host: Host): string => `${formatMicroTime(host.clock.wallMs()).slice(0, 23).replace('T', ' ')} UTC`;
 
 /** Initializes an empty data folder from the environment, as the image's entry point does. Returns undefined without a password. */
-function initialise({ env }: Host): Kept | undefined {
+function initialise({ env }: Host): StoredData | undefined {
   const password = env['POSTGRES_PASSWORD'] ?? '';
   if (password === '' && env['POSTGRES_HOST_AUTH_METHOD'] !== 'trust') return undefined;
   const user = env['POSTGRES_USER'] ?? 'postgres';
@@ -49,7 +49,7 @@ const postgres: Program = {
     const path = `${host.env['PGDATA'] ?? dataFolder(version)}/base`;
     const log = (text: string): void => host.output.error(`${stamp(host)} [1] LOG:  ${text}\n`);
     host.usage.memoryBytes = 28_000_000;
-    let kept = host.disk.read(path) as Kept | undefined;
+    let kept = host.disk.read(path) as StoredData | undefined;
     if (kept === undefined) {
       kept = initialise(host);
       if (kept === undefined) {
@@ -117,7 +117,7 @@ interface Target {
   readonly flags: ReadonlyMap<string, readonly string[]>;
 }
 
-const valued = 'hpUdcftv';
+const flagsWithValue = 'hpUdcftv';
 
 /** `-h db -U app -d shop -c '...'`, long forms, `postgresql://user:password@host:port/database`, and the variables PGHOST and so on. */
 function readTarget(args: readonly string[], env: Host['env']): Target {
@@ -139,7 +139,7 @@ function readTarget(args: readonly string[], env: Host['env']): Target {
     if (name !== '') add(long[name] ?? name, value ?? (long[name] === undefined ? '' : (args[++at] ?? '')));
     else if (/^-[A-Za-z]/.test(arg)) {
       const letters = [...arg.slice(1)];
-      const first = letters.findIndex((letter) => valued.includes(letter));
+      const first = letters.findIndex((letter) => flagsWithValue.includes(letter));
       for (const letter of first < 0 ? letters : letters.slice(0, first)) add(letter, '');
       if (first >= 0) add(letters[first] as string, first + 2 < arg.length ? arg.slice(first + 2) : (args[++at] ?? ''));
     } else operands.push(arg);
@@ -213,7 +213,7 @@ const psql: Program = {
       host.output.error(`psql: error: ${client}\n`);
       return 2;
     }
-    const look: Look = { isBare: target.flags.has('t') || target.flags.has('tuples-only'), isPlain: target.flags.has('A') };
+    const look: OutputFormat = { isBare: target.flags.has('t') || target.flags.has('tuples-only'), isPlain: target.flags.has('A') };
     const file = target.flags.get('f')?.[0];
     const scripts = target.flags.get('c') ?? (file === undefined ? undefined : [host.disk.readText(file) ?? '']);
     try {
@@ -221,14 +221,14 @@ const psql: Program = {
         for (const script of scripts) if (!(yield* runScript(host, client, script, look))) return 1;
         return 0;
       }
-      return yield* converse(host, client, target, look);
+      return yield* runPrompt(host, client, target, look);
     } finally {
       client.close();
     }
   },
 };
 
-function* converse(host: Host, client: SessionClient<SqlQuestion, SqlAnswer>, target: Target, look: Look): Task<number> {
+function* runPrompt(host: Host, client: SessionClient<SqlQuestion, SqlAnswer>, target: Target, look: OutputFormat): Task<number> {
   const isTerminal = host.env['TERRARIUM_TTY'] !== undefined;
   let database = target.database ?? target.user;
   const prompt = (): void => (isTerminal ? host.output.write(`${database}=# `) : undefined);
@@ -249,13 +249,13 @@ function* converse(host: Host, client: SessionClient<SqlQuestion, SqlAnswer>, ta
   return 0;
 }
 
-interface Look {
+interface OutputFormat {
   readonly isBare: boolean;
   readonly isPlain: boolean;
 }
 
 /** Whether it succeeded. */
-function* runScript(host: Host, client: SessionClient<SqlQuestion, SqlAnswer>, script: string, look: Look): Task<boolean> {
+function* runScript(host: Host, client: SessionClient<SqlQuestion, SqlAnswer>, script: string, look: OutputFormat): Task<boolean> {
   const sql = script.replace(/^\s*\\c(?:onnect)?\s+(\S+)/m, 'USE $1;').replace(/^\s*\\l.*$/m, 'SHOW databases;');
   const isTableList = /^\s*\\dt?\b/.test(script);
   const { results, error, tables = [] } = yield* client.ask({ sql: isTableList ? '' : sql }, sql.slice(0, 60));
@@ -271,7 +271,7 @@ function* runScript(host: Host, client: SessionClient<SqlQuestion, SqlAnswer>, s
   return error === undefined;
 }
 
-function show({ titles, rows = [], tag }: SqlResult, { isBare, isPlain }: Look): string {
+function show({ titles, rows = [], tag }: SqlResult, { isBare, isPlain }: OutputFormat): string {
   if (titles === undefined) return `${tag}\n`;
   const names = titles.map((title) => title.replace(/^.*\W.*$|^\d+$/, (text) => /^(\w+)\(/.exec(text)?.[1] ?? '?column?'));
   const texts = rows.map((row) => row.map((value) => (value === null ? '' : `${value}`)));

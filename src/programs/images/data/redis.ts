@@ -70,7 +70,7 @@ class RedisServer {
       protocol,
       port: this.port,
       open: (remote) => this.#open(remote),
-      onText: (text) => wired(this.#open('')(splitWords(text)) ?? null),
+      onText: (text) => encodeResp(this.#open('')(splitWords(text)) ?? null),
       onTerminate: () => this.#endWithSave(),
     });
   }
@@ -198,12 +198,12 @@ class RedisServer {
 }
 
 /** Encodes a reply in RESP, for clients such as `nc`. */
-function wired(reply: Reply): string {
+function encodeResp(reply: Reply): string {
   if (reply === null) return '$-1\r\n';
   if (typeof reply === 'number') return `:${reply}\r\n`;
   if (typeof reply === 'string') return `$${reply.length}\r\n${reply}\r\n`;
   if ('ok' in reply) return `+${reply.ok}\r\n`;
-  return 'error' in reply ? `-${reply.error}\r\n` : `*${reply.length}\r\n${reply.map(wired).join('')}`;
+  return 'error' in reply ? `-${reply.error}\r\n` : `*${reply.length}\r\n${reply.map(encodeResp).join('')}`;
 }
 
 const monthNames = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');

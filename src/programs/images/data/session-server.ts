@@ -62,9 +62,9 @@ function* serveSession<Q, A>(
       }
       if (message === undefined || message.protocol !== protocol) return;
       host.usage.cpuMs += 0.1;
-      const said = answer(message.question as Q);
-      if (said === undefined) return;
-      connection.send(said, protocol);
+      const response = answer(message.question as Q);
+      if (response === undefined) return;
+      connection.send(response, protocol);
     }
   } finally {
     connection.close();

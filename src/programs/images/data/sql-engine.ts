@@ -32,7 +32,7 @@ export class SqlError extends Error {
 export type Functions = (name: string) => Value | undefined;
 type Row = (column: string) => Value;
 
-const nowhere: Row = (name) => {
+const noRow: Row = (name) => {
   throw new SqlError('no-column', name);
 };
 
@@ -122,7 +122,7 @@ export class SqlEngine {
 
   #select({ what, table: name, where, order, limit }: Statement & { readonly kind: 'select' }): SqlResult {
     const source = name === undefined ? undefined : this.#table(name);
-    let rows = source === undefined ? [nowhere] : source.rows.map((row) => rowOf(source, row));
+    let rows = source === undefined ? [noRow] : source.rows.map((row) => rowOf(source, row));
     rows = rows.filter((row) => this.#holds(where, row));
     if (order !== undefined) {
       const sign = order.isDescending ? -1 : 1;
@@ -135,7 +135,7 @@ export class SqlEngine {
       what.flatMap(({ expression }) =>
         expression === undefined ? all.map((column) => row(column)) : [this.#evaluate(expression, row, rows)],
       );
-    const result = isSummary ? [read(rows[0] ?? nowhere)] : rows.slice(0, limit).map(read);
+    const result = isSummary ? [read(rows[0] ?? noRow)] : rows.slice(0, limit).map(read);
     return table(titles, result);
   }
 
@@ -148,7 +148,7 @@ export class SqlEngine {
       before.columns.map((column) => {
         const at = names.indexOf(column.name);
         const expression = at < 0 ? undefined : row[at];
-        if (expression !== undefined) return this.#evaluate(expression, nowhere, []);
+        if (expression !== undefined) return this.#evaluate(expression, noRow, []);
         return column.isCounted ? nextNumber++ : null;
       }),
     );

@@ -21,7 +21,7 @@ export interface SqlAnswer {
 }
 
 /** The data stored in the server's folder. */
-export interface Kept {
+export interface StoredData {
   readonly databases: Databases;
   /** User -> password; '' for none. */
   readonly accounts: Readonly<Record<string, string>>;
@@ -31,7 +31,7 @@ export interface SqlServerOptions {
   readonly protocol: 'postgres' | 'mysql';
   readonly port: number;
   readonly path: string;
-  readonly kept: Kept;
+  readonly kept: StoredData;
   readonly defaultDatabase: (login: Login) => string;
   readonly functions: (login: Login, current: () => string) => Functions;
   readonly explain: (error: SqlError | SqlSyntaxError, sql: string) => string;
@@ -45,7 +45,7 @@ export function* serveSql(host: Host, options: SqlServerOptions): Task<number> {
   const { accounts } = options.kept;
   const keep = (next: Databases): void => {
     databases = next;
-    host.disk.write(options.path, { databases, accounts } satisfies Kept);
+    host.disk.write(options.path, { databases, accounts } satisfies StoredData);
   };
   return yield* serveSessions<SqlQuestion, SqlAnswer>(host, {
     protocol: options.protocol,

@@ -70,9 +70,9 @@ class Ensemble {
   *#ask(peer: string, question: Question): Task<string | undefined> {
     try {
       const client = yield* SessionClient.connect<Question, string>(this.#host, protocol, peer, 2181, 3000);
-      const said = yield* client.ask(question, question[0] ?? '');
+      const response = yield* client.ask(question, question[0] ?? '');
       client.close();
-      return said;
+      return response;
     } catch (error) {
       if (error instanceof NetworkError || error instanceof DnsError) return undefined;
       throw error;

@@ -16,7 +16,7 @@ export const debian = '(trixie|bookworm|bullseye|buster|stretch|jessie)';
 export const ubuntu = '(resolute|noble|jammy|focal|bionic|xenial|trusty)';
 
 /** No project has published more patches of one minor version than this. */
-const mostPatches = 99;
+const maxPatches = 99;
 
 export function hasTag(rule: TagRule, tag: string): boolean {
   if (tag === 'latest') return rule.withoutLatest !== true;
@@ -42,7 +42,7 @@ function isWithin(version: readonly number[], low: readonly string[], high: read
   for (let at = 0; at < version.length; at++) {
     const number = version[at] as number;
     const [least, most] = [low[at], high[at]];
-    if (least === undefined || most === undefined) return number <= mostPatches && version.length <= low.length + 3;
+    if (least === undefined || most === undefined) return number <= maxPatches && version.length <= low.length + 3;
     if (number < Number(least) || number > Number(most)) return false;
   }
   return true;

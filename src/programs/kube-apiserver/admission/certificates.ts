@@ -17,7 +17,7 @@ const handles =
     request.subresource === subresource;
 
 /** By the signer's full name, or by `domain/*`. */
-function mayForSigner(authorizer: Authorizer, user: User, verb: 'approve' | 'sign' | 'attest', signerName: string): boolean {
+function isAllowedForSigner(authorizer: Authorizer, user: User, verb: 'approve' | 'sign' | 'attest', signerName: string): boolean {
   const ask = (name: string): boolean =>
     authorizer.authorize({ user, verb, isResource: true, group, resource: 'signers', subresource: '', namespace: '', name, path: '' })
       .allowed;
@@ -32,7 +32,7 @@ export const certificateApproval: AdmissionPlugin = {
   handles: handles('UPDATE', 'approval'),
   validate(request, { authorizer }) {
     const signerName = signerOf(request.old);
-    if (!mayForSigner(authorizer, request.user, 'approve', signerName))
+    if (!isAllowedForSigner(authorizer, request.user, 'approve', signerName))
       throw forbidden(request, request.name, `user not permitted to approve requests with signerName ${JSON.stringify(signerName)}`);
   },
 };
@@ -46,7 +46,7 @@ export const certificateSigning: AdmissionPlugin = {
     // Check only updates that change the certificate or the conditions.
     if (before['certificate'] === after['certificate'] && sameValue(before['conditions'], after['conditions'])) return;
     const signerName = signerOf(request.old);
-    if (!mayForSigner(authorizer, request.user, 'sign', signerName))
+    if (!isAllowedForSigner(authorizer, request.user, 'sign', signerName))
       throw forbidden(request, request.name, `user not permitted to sign requests with signerName ${JSON.stringify(signerName)}`);
   },
 };

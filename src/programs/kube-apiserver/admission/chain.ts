@@ -13,7 +13,7 @@ import {
   type AdmissionPlugin,
   type AdmissionRequest,
   Reinvocation,
-  type Remarks,
+  type RequestNotes,
 } from './plugin.ts';
 import { defaultIngressClass, defaultTolerationSeconds, podTopologyLabels, priority, taintNodesByCondition } from './pod-defaults.ts';
 import { mutatingAdmissionPolicy } from './policy/mutating-policy.ts';
@@ -70,7 +70,7 @@ export class AdmissionChain implements Admission {
   }
 
   /** Collections that plugins read, to be filled before the server is ready. */
-  readonly needs: readonly string[] = [
+  readonly requiredCollections: readonly string[] = [
     'namespaces',
     'serviceaccounts',
     'limitranges',
@@ -89,7 +89,7 @@ export class AdmissionChain implements Admission {
     'validatingwebhookconfigurations',
   ];
 
-  *mutate(request: AdmissionRequest, remarks: Remarks): Task<StoredObject> {
+  *mutate(request: AdmissionRequest, remarks: RequestNotes): Task<StoredObject> {
     const context = this.contextFor(remarks);
     const first = yield* this.pass(request, context);
     if (!context.reinvocation.wanted) return first.object as StoredObject;
@@ -114,7 +114,7 @@ export class AdmissionChain implements Admission {
     return current;
   }
 
-  *validate(request: AdmissionRequest, remarks: Remarks): Task<void> {
+  *validate(request: AdmissionRequest, remarks: RequestNotes): Task<void> {
     const context = this.contextFor(remarks);
     for (const plugin of this.validating) {
       if (plugin === namespaceLifecycle && request.operation === 'CREATE') continue;
@@ -125,7 +125,7 @@ export class AdmissionChain implements Admission {
   }
 
   /** Checks the namespace and waits briefly for the pod's service account. */
-  *prepare(request: AdmissionRequest, remarks: Remarks): Task<void> {
+  *prepare(request: AdmissionRequest, remarks: RequestNotes): Task<void> {
     for (const plugin of this.plugins) {
       if (plugin === namespaceLifecycle && plugin.validateSlowly !== undefined && plugin.handles(request))
         yield* plugin.validateSlowly(request, this.contextFor(remarks));
@@ -133,7 +133,7 @@ export class AdmissionChain implements Admission {
     }
   }
 
-  private contextFor({ warnings, annotations }: Remarks): AdmissionContext {
+  private contextFor({ warnings, annotations }: RequestNotes): AdmissionContext {
     // Field by field: three of them are made for each write, and a spread would take as long as the plugins do.
     const { host, config, watchCaches, storage, authorizer, resources, webhooks } = this.shared;
     return {

@@ -1,11 +1,11 @@
 // Describes a mutation as lines for the picture: `+ spec.nodeName: a`, `- metadata.labels.x`, `spec.replicas: 1 → 2`.
-const mostLines = 12;
-const mostText = 60;
+const maxLines = 12;
+const maxTextLength = 60;
 
 export function changesOf(before: unknown, after: unknown): readonly string[] {
   const lines: string[] = [];
   compare(before, after, '', lines);
-  return lines.length > mostLines ? [...lines.slice(0, mostLines), `… ${lines.length - mostLines} more`] : lines;
+  return lines.length > maxLines ? [...lines.slice(0, maxLines), `… ${lines.length - maxLines} more`] : lines;
 }
 
 function compare(before: unknown, after: unknown, path: string, lines: string[]): void {
@@ -20,12 +20,13 @@ function compare(before: unknown, after: unknown, path: string, lines: string[])
     Array.isArray(before) === Array.isArray(after)
   ) {
     const was = before as Readonly<Record<string, unknown>>;
-    const is = after as Readonly<Record<string, unknown>>;
+    const newFields = after as Readonly<Record<string, unknown>>;
     const step = (key: string): string => {
       if (Array.isArray(before)) return `${path}[${key}]`;
       return path === '' ? key : `${path}.${key}`;
     };
-    for (const key of new Set([...Object.keys(was), ...Object.keys(is)])) compare(own(was, key), own(is, key), step(key), lines);
+    for (const key of new Set([...Object.keys(was), ...Object.keys(newFields)]))
+      compare(own(was, key), own(newFields, key), step(key), lines);
   } else lines.push(`${path}: ${text(before)} → ${text(after)}`);
 }
 
@@ -34,5 +35,5 @@ const own = (object: Readonly<Record<string, unknown>>, key: string): unknown =>
 
 function text(value: unknown): string {
   const json = typeof value === 'string' ? value : JSON.stringify(value);
-  return json.length > mostText ? `${json.slice(0, mostText)}…` : json;
+  return json.length > maxTextLength ? `${json.slice(0, maxTextLength)}…` : json;
 }

@@ -28,7 +28,7 @@ export const limitRanger: AdmissionPlugin = {
   mutate(request, { watchCaches }) {
     if (request.resource !== 'pods' || request.operation !== 'CREATE') return undefined;
     let pod = request.object as StoredObject;
-    const said: string[] = [];
+    const notes: string[] = [];
     for (const range of watchCaches.cache('limitranges').values(request.namespace)) {
       for (const item of limitsOf(range)) {
         if (item.type !== 'Container') continue;
@@ -36,14 +36,14 @@ export const limitRanger: AdmissionPlugin = {
           const containers = specOf(pod)[list] as readonly Container[] | undefined;
           if (containers === undefined) continue;
           const kind = list === 'containers' ? 'container' : 'init container';
-          const completed = containers.map((container) => completeContainer(container, item, kind, said));
+          const completed = containers.map((container) => completeContainer(container, item, kind, notes));
           if (completed.some((container, index) => container !== containers[index])) pod = withSpec(pod, { [list]: completed });
         }
       }
     }
-    if (said.length === 0) return undefined;
-    const annotations = { ...pod.metadata.annotations, [annotation]: `LimitRanger plugin set: ${said.join('; ')}` };
-    return { object: { ...pod, metadata: { ...pod.metadata, annotations } }, changes: said };
+    if (notes.length === 0) return undefined;
+    const annotations = { ...pod.metadata.annotations, [annotation]: `LimitRanger plugin set: ${notes.join('; ')}` };
+    return { object: { ...pod, metadata: { ...pod.metadata, annotations } }, changes: notes };
   },
   validate(request, { watchCaches }) {
     const problems: string[] = [];
@@ -69,7 +69,7 @@ function refuse(request: AdmissionRequest, problems: readonly string[]) {
 
 const limitsOf = (range: StoredObject): readonly LimitItem[] => (specOf(range)['limits'] ?? []) as readonly LimitItem[];
 
-function completeContainer(container: Container, item: LimitItem, kind: string, said: string[]): Container {
+function completeContainer(container: Container, item: LimitItem, kind: string, notes: string[]): Container {
   const limits: Record<string, string> = { ...container.resources?.limits };
   const requests: Record<string, string> = { ...container.resources?.requests };
   const setRequests: string[] = [];
@@ -86,8 +86,8 @@ function completeContainer(container: Container, item: LimitItem, kind: string, 
     setLimits.push(resource);
   }
   if (setRequests.length === 0 && setLimits.length === 0) return container;
-  if (setRequests.length > 0) said.push(`${setRequests.sort().join(', ')} request for ${kind} ${container.name}`);
-  if (setLimits.length > 0) said.push(`${setLimits.sort().join(', ')} limit for ${kind} ${container.name}`);
+  if (setRequests.length > 0) notes.push(`${setRequests.sort().join(', ')} request for ${kind} ${container.name}`);
+  if (setLimits.length > 0) notes.push(`${setLimits.sort().join(', ')} limit for ${kind} ${container.name}`);
   return {
     ...container,
     resources: {

@@ -62,11 +62,11 @@ function equivalents(
 /** Calls the conversion webhook, if there is one. Must run before `convert` is used on these objects. */
 export function* prepareConversion(objects: readonly (StoredObject | undefined)[], from: ServedResource, to: ServedResource): Task<void> {
   if (from === to || from.prepare === undefined) return;
-  const there = objects.filter((each) => each !== undefined);
-  yield* convertVersions(from, there, 'stored');
+  const present = objects.filter((each) => each !== undefined);
+  yield* convertVersions(from, present, 'stored');
   yield* convertVersions(
     to,
-    there.map((each) => toStorageVersion(from, each)),
+    present.map((each) => toStorageVersion(from, each)),
     'served',
   );
 }
@@ -82,7 +82,7 @@ export function convert(object: StoredObject | undefined, from: ServedResource, 
 }
 
 /** Decodes a mutated object again: checks types, drops unknown fields and applies defaults. Returns a string on error. */
-export function retyped(value: StoredObject, request: AdmissionRequest, { declaration }: ServedResource): StoredObject | string {
+export function decodeMutated(value: StoredObject, request: AdmissionRequest, { declaration }: ServedResource): StoredObject | string {
   // Bindings, evictions and options of streams are of kinds of their own.
   if (request.subresource !== '' && request.subresource !== 'status') return value;
   const decoded = decodeKind(value, declaration);

@@ -1,7 +1,7 @@
 // NamespaceLifecycle: nothing new in a namespace that does not exist or is being deleted; the system namespaces stay.
 import { forbidden, namespaceTerminating, notFound } from '../status.ts';
 import { keyFor } from '../storage/watch-caches.ts';
-import { type AdmissionPlugin, calledOf } from './plugin.ts';
+import { type AdmissionPlugin, nameForErrors } from './plugin.ts';
 
 const immortal = new Set(['default', 'kube-system', 'kube-public']);
 
@@ -22,6 +22,6 @@ export const namespaceLifecycle: AdmissionPlugin = {
     // The local copy may be behind a namespace that was made a moment ago.
     if (found === undefined) found = yield* storage.get(keyFor('namespaces', '', namespace));
     if (found === undefined) throw notFound({ group: '', resource: 'namespaces' }, namespace);
-    if (found.metadata.deletionTimestamp !== undefined) throw namespaceTerminating(request, calledOf(request), namespace);
+    if (found.metadata.deletionTimestamp !== undefined) throw namespaceTerminating(request, nameForErrors(request), namespace);
   },
 };

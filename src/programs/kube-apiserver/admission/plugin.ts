@@ -56,7 +56,7 @@ export class Reinvocation {
 }
 
 /** The warnings and audit annotations of one request. */
-export interface Remarks {
+export interface RequestNotes {
   readonly warnings: string[];
   readonly annotations: Map<string, string>;
 }
@@ -64,9 +64,9 @@ export interface Remarks {
 /** The admission steps that the registry runs before a write. Each throws to reject it. */
 export interface Admission {
   /** Checks the namespace and waits briefly for the pod's service account. */
-  prepare(request: AdmissionRequest, remarks: Remarks): Task<void>;
-  mutate(request: AdmissionRequest, remarks: Remarks): Task<StoredObject>;
-  validate(request: AdmissionRequest, remarks: Remarks): Task<void>;
+  prepare(request: AdmissionRequest, remarks: RequestNotes): Task<void>;
+  mutate(request: AdmissionRequest, remarks: RequestNotes): Task<StoredObject>;
+  validate(request: AdmissionRequest, remarks: RequestNotes): Task<void>;
 }
 
 export interface Mutation {
@@ -94,7 +94,7 @@ export const isPodCreate = (request: AdmissionRequest): boolean =>
   request.operation === 'CREATE' && request.resource === 'pods' && request.group === '' && request.subresource === '';
 
 /** The object's name for error messages; its generateName if it has no name yet. */
-export function calledOf({ object, name }: AdmissionRequest): string {
+export function nameForErrors({ object, name }: AdmissionRequest): string {
   return object?.metadata.name || object?.metadata.generateName || name;
 }
 

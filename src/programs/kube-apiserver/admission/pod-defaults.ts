@@ -6,7 +6,7 @@ import type { StoredObject } from '../storage/watch-cache.ts';
 import {
   type AdmissionPlugin,
   type AdmissionRequest,
-  calledOf,
+  nameForErrors,
   type Fields,
   isPodCreate,
   type Mutation,
@@ -57,20 +57,20 @@ export const priority: AdmissionPlugin = {
       }
     } else {
       const found = watchCaches.get('priorityclasses', '', name) as PriorityClass | undefined;
-      if (found === undefined) throw forbidden(request, calledOf(request), `no PriorityClass with name ${name} was found`);
+      if (found === undefined) throw forbidden(request, nameForErrors(request), `no PriorityClass with name ${name} was found`);
       value = found.value ?? 0;
       policy = found.preemptionPolicy ?? policy;
     }
     if (spec['priority'] !== undefined && spec['priority'] !== value)
       throw forbidden(
         request,
-        calledOf(request),
+        nameForErrors(request),
         `the integer value of priority (${String(spec['priority'])}) must not be provided in pod spec; priority admission controller computed ${value} from the given PriorityClass name`,
       );
     if (spec['preemptionPolicy'] !== undefined && spec['preemptionPolicy'] !== policy)
       throw forbidden(
         request,
-        calledOf(request),
+        nameForErrors(request),
         `the string value of PreemptionPolicy (${String(spec['preemptionPolicy'])}) must not be provided in pod spec; priority admission controller computed ${policy} from the given PriorityClass name`,
       );
     if (spec['priority'] === value && spec['preemptionPolicy'] === policy && className === name) return undefined;

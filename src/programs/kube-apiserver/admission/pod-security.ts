@@ -151,7 +151,7 @@ function changesContainers(next: StoredObject, old: StoredObject): boolean {
 
 // ---------------------------------------------------------------- namespaces
 
-const mostPods = 3000;
+const maxPods = 3000;
 
 function checkNamespace(request: AdmissionRequest, { watchCaches, warn: say }: AdmissionContext): void {
   const { object, old } = request;
@@ -167,7 +167,7 @@ function checkNamespace(request: AdmissionRequest, { watchCaches, warn: say }: A
 /** Tightening a namespace leaves existing pods running, but warns about those that violate the new level. */
 function podWarnings(namespace: string, enforce: LevelVersion, pods: readonly StoredObject[]): readonly string[] {
   const byReason = new Map<string, string[]>();
-  for (const pod of pods.slice(0, mostPods)) {
+  for (const pod of pods.slice(0, maxPods)) {
     const found = violations(enforce, pod.metadata.annotations, specOf(pod));
     if (found.length === 0) continue;
     const reason = found.map((each) => each.reason).join(', ');
@@ -180,8 +180,8 @@ function podWarnings(namespace: string, enforce: LevelVersion, pods: readonly St
     })
     .sort();
   return [
-    ...(pods.length > mostPods
-      ? [`new PodSecurity enforce level only checked against the first ${mostPods} of ${pods.length} existing pods`]
+    ...(pods.length > maxPods
+      ? [`new PodSecurity enforce level only checked against the first ${maxPods} of ${pods.length} existing pods`]
       : []),
     ...(lines.length > 0
       ? [

@@ -58,7 +58,7 @@ describe('baseline', () => {
         'seccompProfile (pod must not set securityContext.seccompProfile.type to "Unconfined")',
       ],
     ],
-  ])('%j', (spec, said) => expect(check('baseline', spec)).toEqual(said));
+  ])('%j', (spec, output) => expect(check('baseline', spec)).toEqual(output));
 
   it('knows its versions', () => {
     expect(check('baseline', one({ livenessProbe: { tcpSocket: { host: 'x' } } }), {}, 33)).toEqual([]);

@@ -54,7 +54,7 @@ export function violations(
     ownUsers: spec['hostUsers'] === false && policy.minor >= 35,
     minor: policy.minor,
   };
-  const checks = policy.level === 'restricted' ? [...baseline, ...restricted] : [...baseline, ...baselineAlone];
+  const checks = policy.level === 'restricted' ? [...baseline, ...restricted] : [...baseline, ...baselineOnlyChecks];
   return checks.flatMap((check) => check(pod) ?? []);
 }
 
@@ -92,12 +92,12 @@ const appArmorProfile: Check = (pod) => {
     ...unique([own, ...pod.containers.map((container) => odd(securityOf(container)))].filter((each): each is string => each !== undefined)),
     ...annotated,
   ];
-  const who = [setters(own !== undefined, bad), ...(annotated.length > 0 ? [plural('annotation', annotated.length)] : [])]
+  const offenders = [setters(own !== undefined, bad), ...(annotated.length > 0 ? [plural('annotation', annotated.length)] : [])]
     .filter((each) => each !== '')
     .join(' and ');
   return {
     reason: plural('forbidden AppArmor profile', values.length),
-    detail: `${who} must not set AppArmor profile type to ${quoted(values)}`,
+    detail: `${offenders} must not set AppArmor profile type to ${quoted(values)}`,
   };
 };
 
@@ -120,7 +120,7 @@ const hostPorts: Check = (pod) => {
     : { reason: 'hostPort', detail: `${containersText(bad)} ${uses(bad.length)} ${plural('hostPort', ports.length)} ${ports.join(', ')}` };
 };
 
-function calledHosts(container: Container): readonly string[] {
+function probeHosts(container: Container): readonly string[] {
   const lifecycle = fieldsOf(container['lifecycle']);
   const handlers = [
     container['livenessProbe'],
@@ -136,8 +136,8 @@ function calledHosts(container: Container): readonly string[] {
 
 const hostProbes: Check = (pod) => {
   if (pod.minor < 34) return undefined;
-  const bad = unique(namesOf(pod, (container) => calledHosts(container).length > 0));
-  const hosts = unique(pod.containers.flatMap(calledHosts));
+  const bad = unique(namesOf(pod, (container) => probeHosts(container).length > 0));
+  const hosts = unique(pod.containers.flatMap(probeHosts));
   return bad.length === 0
     ? undefined
     : {
@@ -280,7 +280,7 @@ const seccompBaseline: Check = (pod) => {
   return detail === undefined ? undefined : { reason: 'seccompProfile', detail };
 };
 
-const baselineAlone: readonly Check[] = [capabilitiesBaseline, hostPathVolumes, seccompBaseline];
+const baselineOnlyChecks: readonly Check[] = [capabilitiesBaseline, hostPathVolumes, seccompBaseline];
 
 // ---------------------------------------------------------------- restricted
 
@@ -297,13 +297,13 @@ const allowPrivilegeEscalation: Check = (pod) => {
 
 const capabilitiesRestricted: Check = (pod) => {
   if (pod.isWindows || pod.minor < 22) return undefined;
-  const undropped = namesOf(
+  const withoutDropAll = namesOf(
     pod,
     (container) => !((fieldsOf(securityOf(container)['capabilities'])['drop'] ?? []) as readonly string[]).includes('ALL'),
   );
   const extra = addedBeyond(pod, (capability) => capability === 'NET_BIND_SERVICE');
   const parts = [
-    ...(undropped.length > 0 ? [`${containersText(undropped)} must set securityContext.capabilities.drop=["ALL"]`] : []),
+    ...(withoutDropAll.length > 0 ? [`${containersText(withoutDropAll)} must set securityContext.capabilities.drop=["ALL"]`] : []),
     ...(extra === undefined ? [] : [extra]),
   ];
   return parts.length === 0 ? undefined : { reason: 'unrestricted capabilities', detail: parts.join('; ') };

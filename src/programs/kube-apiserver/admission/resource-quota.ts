@@ -41,9 +41,9 @@ export const resourceQuota: AdmissionPlugin = {
     const quotas = context.watchCaches.cache('resourcequotas').list(request.namespace) as readonly Quota[];
     if (quotas.length === 0) return;
     const usage = measure(request, context.host.clock.wallMs());
-    const concerned = quotas.filter((quota) => check(request, quota, usage) !== undefined);
+    const matchingQuotas = quotas.filter((quota) => check(request, quota, usage) !== undefined);
     if (request.dryRun) return;
-    for (const quota of concerned) yield* book(request, context, quota, usage);
+    for (const quota of matchingQuotas) yield* recordUsage(request, context, quota, usage);
   },
 };
 
@@ -54,7 +54,7 @@ function movesPod({ object, old }: AdmissionRequest): boolean {
 }
 
 /** Records the usage in the quota's status. After a conflict it checks again against the new status. */
-function* book(request: AdmissionRequest, { storage }: AdmissionContext, known: Quota, usage: Measured): Task<void> {
+function* recordUsage(request: AdmissionRequest, { storage }: AdmissionContext, known: Quota, usage: Measured): Task<void> {
   let quota: Quota | undefined = known;
   for (let attempt = 0; attempt < attempts && quota !== undefined; attempt++) {
     const used = check(request, quota, usage);

@@ -6,7 +6,7 @@ import {
   type AdmissionContext,
   type AdmissionPlugin,
   type AdmissionRequest,
-  calledOf,
+  nameForErrors,
   type Fields,
   fieldsOf,
   isPodCreate,
@@ -65,4 +65,4 @@ function classOf(request: AdmissionRequest, { watchCaches }: AdmissionContext): 
   return found;
 }
 
-const refuse = (request: AdmissionRequest, why: string) => forbidden(request, calledOf(request), why);
+const refuse = (request: AdmissionRequest, why: string) => forbidden(request, nameForErrors(request), why);

@@ -7,7 +7,7 @@ import {
   type AdmissionContext,
   type AdmissionPlugin,
   type AdmissionRequest,
-  calledOf,
+  nameForErrors,
   type Fields,
   isMirrorPod,
   isPodCreate,
@@ -38,18 +38,18 @@ export const serviceAccount: AdmissionPlugin = {
     if (account === undefined)
       throw forbidden(
         request,
-        calledOf(request),
+        nameForErrors(request),
         `error looking up service account ${request.namespace}/${name}: serviceaccount "${name}" not found`,
       );
     const wanted = spec['automountServiceAccountToken'] ?? account['automountServiceAccountToken'] ?? true;
     if (wanted === true && needsMount(spec)) {
       // A container that a policy or webhook added later shares the volume that is there.
-      const there = ((spec['volumes'] ?? []) as readonly Fields[])
+      const existingName = ((spec['volumes'] ?? []) as readonly Fields[])
         .map((each) => String(each['name']))
         .find((each) => each.startsWith(volumePrefix));
-      const volume = there ?? `${volumePrefix}${randomSuffix((bound) => host.random.below(bound))}`;
-      next = withSpec(next, addVolume(specOf(next), volume, there === undefined));
-      changes.push(there === undefined ? `+ volume ${volume}` : `+ volumeMount ${volume}`);
+      const volume = existingName ?? `${volumePrefix}${randomSuffix((bound) => host.random.below(bound))}`;
+      next = withSpec(next, addVolume(specOf(next), volume, existingName === undefined));
+      changes.push(existingName === undefined ? `+ volume ${volume}` : `+ volumeMount ${volume}`);
     }
     const secrets = account['imagePullSecrets'];
     if (Array.isArray(secrets) && secrets.length > 0 && !hasItems(spec['imagePullSecrets'])) {

@@ -16,7 +16,7 @@ import { placeOf, type RemoteOpenApi, type RemoteServices } from './remote-servi
 /** Check intervals: after a change, while a service is unavailable, and when all are available. */
 const soonMs = 1000;
 const periodMs = 5000;
-const restMs = 30_000;
+const resyncMs = 30_000;
 const checkTimeoutMs = 5000;
 const asAggregator = { accept: 'application/json', 'x-remote-user': 'system:aggregator', 'x-remote-group': 'system:masters' };
 
@@ -44,7 +44,7 @@ export class AvailabilityController {
         continue;
       }
       const changed = seen !== this.services.generation;
-      const due = all.some((each) => !this.services.isAvailable(each)) || this.host.clock.nowMs() - checkedMs >= restMs;
+      const due = all.some((each) => !this.services.isAvailable(each)) || this.host.clock.nowMs() - checkedMs >= resyncMs;
       if (changed || due) {
         checkedMs = this.host.clock.nowMs();
         seen = this.services.generation;

@@ -21,7 +21,7 @@ export interface AuditedRequest {
   readonly annotations: Map<string, string>;
 }
 
-const mostLines = 20_000;
+const maxLines = 20_000;
 
 export class AuditLog {
   private readonly host: Host;
@@ -83,8 +83,8 @@ export class AuditLog {
       return;
     }
     // As a rotated log: the oldest half goes.
-    if (this.lines >= mostLines) {
-      const kept = this.host.disk.readLog(this.path).slice(mostLines / 2);
+    if (this.lines >= maxLines) {
+      const kept = this.host.disk.readLog(this.path).slice(maxLines / 2);
       this.host.disk.rewriteLog(this.path, 0, kept);
       this.lines = kept.length;
     }
@@ -158,19 +158,19 @@ function objectRef({ info, http }: AuditedRequest, body: unknown): object {
 }
 
 function statusOf({ status, body }: HttpResponse): object {
-  const said = (typeof body === 'object' && body !== null ? body : {}) as {
+  const responseBody = (typeof body === 'object' && body !== null ? body : {}) as {
     readonly kind?: string;
     readonly status?: unknown;
     readonly message?: string;
     readonly reason?: string;
     readonly details?: object;
   };
-  if (said.kind !== 'Status' || status < 400) return { metadata: {}, code: status };
+  if (responseBody.kind !== 'Status' || status < 400) return { metadata: {}, code: status };
   return {
     metadata: {},
-    status: said.status,
-    message: said.message,
-    ...definedFields({ reason: said.reason, details: said.details }),
+    status: responseBody.status,
+    message: responseBody.message,
+    ...definedFields({ reason: responseBody.reason, details: responseBody.details }),
     code: status,
   };
 }

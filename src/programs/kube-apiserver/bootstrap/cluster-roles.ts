@@ -19,7 +19,7 @@ import {
   full,
   may,
   mayNamed,
-  mayVisit,
+  mayAccessUrls,
   networking,
   nodeGroup,
   parts,
@@ -39,21 +39,21 @@ export interface RoleDeclaration {
   readonly name: string;
   readonly rules: readonly PolicyRule[];
   /** Makes it an aggregated role. The controller manager fills in the rules. */
-  readonly gathers?: string;
-  readonly lendsTo?: string;
+  readonly aggregates?: string;
+  readonly aggregatesTo?: string;
 }
 
 const role = (name: string, ...rules: readonly PolicyRule[]): RoleDeclaration => ({ name, rules });
-const gathering = (name: string, lendsTo?: string): RoleDeclaration => ({
+const aggregatedRole = (name: string, aggregatesTo?: string): RoleDeclaration => ({
   name,
   rules: [],
-  gathers: name,
-  ...(lendsTo === undefined ? {} : { lendsTo }),
+  aggregates: name,
+  ...(aggregatesTo === undefined ? {} : { aggregatesTo }),
 });
-const lending = (to: string, ...rules: readonly PolicyRule[]): RoleDeclaration => ({
+const aggregateTo = (to: string, ...rules: readonly PolicyRule[]): RoleDeclaration => ({
   name: `system:aggregate-to-${to}`,
   rules,
-  lendsTo: to,
+  aggregatesTo: to,
 });
 
 // ---------------------------------------------------------------- users: view < edit < admin < cluster-admin
@@ -141,14 +141,14 @@ const editRules = [
   may(write, dynamic, ...claims),
 ];
 
-const people: readonly RoleDeclaration[] = [
-  role('cluster-admin', may(any, any, any), mayVisit(any, any)),
-  gathering('admin'),
-  gathering('edit', 'admin'),
-  gathering('view', 'edit'),
-  lending('admin', may('create', authorization, 'localsubjectaccessreviews'), may(full, rbac, 'rolebindings', 'roles')),
-  lending('edit', ...editRules),
-  lending('view', ...viewRules),
+const userFacingRoles: readonly RoleDeclaration[] = [
+  role('cluster-admin', may(any, any, any), mayAccessUrls(any, any)),
+  aggregatedRole('admin'),
+  aggregatedRole('edit', 'admin'),
+  aggregatedRole('view', 'edit'),
+  aggregateTo('admin', may('create', authorization, 'localsubjectaccessreviews'), may(full, rbac, 'rolebindings', 'roles')),
+  aggregateTo('edit', ...editRules),
+  aggregateTo('view', ...viewRules),
 ];
 
 // ---------------------------------------------------------------- auth delegation, self review, public information
@@ -167,16 +167,16 @@ const requester = (subresource: string): RoleDeclaration =>
 const requestCertificates = may(['create', ...read], certificates, 'certificatesigningrequests');
 
 const identity: readonly RoleDeclaration[] = [
-  role('system:public-info-viewer', mayVisit('get', ...health, ...versionPaths)),
-  role('system:discovery', mayVisit('get', ...below('/api', '/apis', '/openapi'), ...health, ...versionPaths)),
+  role('system:public-info-viewer', mayAccessUrls('get', ...health, ...versionPaths)),
+  role('system:discovery', mayAccessUrls('get', ...below('/api', '/apis', '/openapi'), ...health, ...versionPaths)),
   role(
     'system:monitoring',
-    mayVisit('get', ...below(...health), '/flagz', '/metrics', '/metrics/slis', '/statusz'),
+    mayAccessUrls('get', ...below(...health), '/flagz', '/metrics', '/metrics/slis', '/statusz'),
     may('get', core, 'nodes/metrics'),
   ),
   role(
     'system:service-account-issuer-discovery',
-    mayVisit('get', ...['/.well-known/openid-configuration', '/openid/v1/jwks'].flatMap((path) => [path, `${path}/`])),
+    mayAccessUrls('get', ...['/.well-known/openid-configuration', '/openid/v1/jwks'].flatMap((path) => [path, `${path}/`])),
   ),
   role(
     'system:basic-user',
@@ -308,4 +308,4 @@ const components: readonly RoleDeclaration[] = [
   ),
 ];
 
-export const clusterRoleDeclarations: readonly RoleDeclaration[] = [...people, ...identity, ...components];
+export const clusterRoleDeclarations: readonly RoleDeclaration[] = [...userFacingRoles, ...identity, ...components];

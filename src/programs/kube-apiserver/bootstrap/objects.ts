@@ -32,13 +32,13 @@ export function clusterRoles(): readonly BootstrapObject[] {
     metadata: rbacMeta(
       role.name,
       undefined,
-      role.lendsTo === undefined ? {} : { [`rbac.authorization.k8s.io/aggregate-to-${role.lendsTo}`]: 'true' },
+      role.aggregatesTo === undefined ? {} : { [`rbac.authorization.k8s.io/aggregate-to-${role.aggregatesTo}`]: 'true' },
     ),
-    ...(role.gathers === undefined
+    ...(role.aggregates === undefined
       ? { rules: role.rules }
       : {
           aggregationRule: {
-            clusterRoleSelectors: [{ matchLabels: { [`rbac.authorization.k8s.io/aggregate-to-${role.gathers}`]: 'true' } }],
+            clusterRoleSelectors: [{ matchLabels: { [`rbac.authorization.k8s.io/aggregate-to-${role.aggregates}`]: 'true' } }],
           },
           rules: null,
         }),
@@ -229,13 +229,13 @@ const everything = {
 const group = (name: string) => ({ group: { name }, kind: 'Group' });
 const user = (name: string) => ({ kind: 'User', user: { name } });
 const account = (namespace: string, name: string) => ({ kind: 'ServiceAccount', serviceAccount: { name, namespace } });
-const everybody = [group('system:unauthenticated'), group('system:authenticated')];
+const allUsers = [group('system:unauthenticated'), group('system:authenticated')];
 const leases = { apiGroups: ['coordination.k8s.io'], namespaces: ['*'], resources: ['leases'] };
 
 /** name, precedence, level, distinguisher, rule, subjects. */
 const schemas: readonly (readonly [string, number, string, 'ByUser' | 'ByNamespace' | '', Json | object, readonly object[]])[] = [
   ['exempt', 1, 'exempt', '', everything, [group('system:masters')]],
-  ['probes', 2, 'exempt', '', { nonResourceRules: [{ nonResourceURLs: ['/healthz', '/readyz', '/livez'], verbs: ['get'] }] }, everybody],
+  ['probes', 2, 'exempt', '', { nonResourceRules: [{ nonResourceURLs: ['/healthz', '/readyz', '/livez'], verbs: ['get'] }] }, allUsers],
   [
     'system-leader-election',
     100,
@@ -262,8 +262,8 @@ const schemas: readonly (readonly [string, number, string, 'ByUser' | 'ByNamespa
   ['kube-scheduler', 800, 'workload-high', 'ByNamespace', everything, [user('system:kube-scheduler')]],
   ['kube-system-service-accounts', 900, 'workload-high', 'ByNamespace', everything, [account('kube-system', '*')]],
   ['service-accounts', 9000, 'workload-low', 'ByUser', everything, [group('system:serviceaccounts')]],
-  ['global-default', 9900, 'global-default', 'ByUser', everything, everybody],
-  ['catch-all', 10_000, 'catch-all', 'ByUser', everything, everybody],
+  ['global-default', 9900, 'global-default', 'ByUser', everything, allUsers],
+  ['catch-all', 10_000, 'catch-all', 'ByUser', everything, allUsers],
 ];
 
 export function flowSchemas(): readonly BootstrapObject[] {

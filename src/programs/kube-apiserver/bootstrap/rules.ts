@@ -48,7 +48,7 @@ export function mayNamed(verbs: Verbs | string, group: string, resource: string,
   };
 }
 
-export const mayVisit = (verbs: Verbs | string, ...paths: readonly string[]): PolicyRule => ({
+export const mayAccessUrls = (verbs: Verbs | string, ...paths: readonly string[]): PolicyRule => ({
   nonResourceURLs: sorted(paths),
   verbs: sorted(list(verbs)),
 });

@@ -33,7 +33,7 @@ export interface FlowDecision {
 
 /** A list costs a seat for each hundred objects, up to ten. */
 const objectsPerSeat = 100;
-const mostSeats = 10;
+const maxSeats = 10;
 
 export class FlowControl {
   private readonly host: Host;
@@ -129,7 +129,7 @@ export class FlowControl {
     if (info.name !== '') read = 1;
     else if (limit > 0) read = Math.min(limit, stored);
     else read = stored;
-    return Math.min(mostSeats, Math.max(1, Math.ceil(read / objectsPerSeat)));
+    return Math.min(maxSeats, Math.max(1, Math.ceil(read / objectsPerSeat)));
   }
 
   private refresh(): void {

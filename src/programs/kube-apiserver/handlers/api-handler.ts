@@ -32,7 +32,7 @@ const plainStatusUpdate = (next: StoredObject, existing: StoredObject): StoredOb
 const untracked = new Set(['pods', 'nodes', 'leases', 'events', 'endpointslices', 'endpoints', 'ipaddresses', 'resourceclaims']);
 
 /** Hooks for kinds that need more than the generic registry. */
-export interface OwnAnswers {
+export interface KindHandlers {
   /** Handles the whole request, or returns undefined for the default handling. */
   answer(request: ApiRequest, target: Target): Task<HttpResponse | StreamReply> | undefined;
   /** Handles subresources other than status and scale. */
@@ -46,7 +46,7 @@ export class ApiHandler {
   private readonly table: ResourceTable;
   private readonly store: RestStore;
   private readonly listWatch: ListWatch;
-  private own: OwnAnswers | undefined;
+  private own: KindHandlers | undefined;
 
   constructor(parts: { host: Host; table: ResourceTable; store: RestStore; listWatch: ListWatch }) {
     this.host = parts.host;
@@ -56,7 +56,7 @@ export class ApiHandler {
   }
 
   /** Set after construction, because the hooks depend on this handler. */
-  add(own: OwnAnswers): void {
+  add(own: KindHandlers): void {
     this.own = own;
   }
 
@@ -85,7 +85,7 @@ export class ApiHandler {
       if (!declaration.subresources.includes(info.subresource)) throw resourceNotFound();
       return yield* this.handleSubresource(request, target);
     }
-    if (!declaration.verbs.includes(info.verb)) throw notForThis(request, declaration);
+    if (!declaration.verbs.includes(info.verb)) throw unsupportedVerb(request, declaration);
     // A collection is posted to, its members are put and patched.
     if (info.verb === 'create' ? info.name !== '' : info.name === '' && (info.verb === 'update' || info.verb === 'patch'))
       throw methodNotAllowed();
@@ -102,11 +102,11 @@ export class ApiHandler {
       case 'watch':
         return yield* this.listWatch.watch(request, resource);
       case 'create': {
-        const object = this.checkPlace(decodeBody(request, resource), target, '');
+        const object = this.checkNameMatchesPath(decodeBody(request, resource), target, '');
         return finish(201, yield* this.store.create(request, target, this.track(request, resource, undefined, object)));
       }
       case 'update': {
-        const object = this.checkPlace(decodeBody(request, resource), target, target.name);
+        const object = this.checkNameMatchesPath(decodeBody(request, resource), target, target.name);
         const { object: stored, created } = yield* this.store.update(
           request,
           target,
@@ -126,13 +126,15 @@ export class ApiHandler {
           request,
           target,
           (existing) => {
-            const changed = this.checkPlace(patch.change(existing), target, target.name);
+            const changed = this.checkNameMatchesPath(patch.change(existing), target, target.name);
             return patch.isApply ? changed : this.track(request, resource, existing, changed);
           },
           {
             prepare: 'main',
             createWhenMissing:
-              patch.create === undefined ? undefined : () => this.checkPlace((patch.create as () => StoredObject)(), target, target.name),
+              patch.create === undefined
+                ? undefined
+                : () => this.checkNameMatchesPath((patch.create as () => StoredObject)(), target, target.name),
           },
         );
         return finish(created ? 201 : 200, stored);
@@ -201,7 +203,7 @@ export class ApiHandler {
         form,
         request.warnings,
       );
-    if (verb !== 'update' && verb !== 'patch') throw notForThis(request, resource.declaration);
+    if (verb !== 'update' && verb !== 'patch') throw unsupportedVerb(request, resource.declaration);
     const own = resource.declaration.prepareForStatusUpdate;
     const change = this.changeOf(request, target);
     const { object } = yield* this.store.update(
@@ -222,7 +224,7 @@ export class ApiHandler {
 
   private changeOf(request: ApiRequest, target: Target): Patch {
     if (request.info.verb === 'patch') return readPatch(request, target.resource, this.host.clock.wallMs());
-    const given = this.checkPlace(decodeBody(request, target.resource), target, target.name);
+    const given = this.checkNameMatchesPath(decodeBody(request, target.resource), target, target.name);
     return { isApply: false, change: () => given };
   }
 
@@ -250,7 +252,7 @@ export class ApiHandler {
       request,
       target,
       (existing) => {
-        const scaled = this.checkPlace(
+        const scaled = this.checkNameMatchesPath(
           patch?.change(scaleOf(existing, paths, patch.isApply)) ?? (given as StoredObject),
           target,
           target.name,
@@ -275,7 +277,7 @@ export class ApiHandler {
   // ---------------------------------------------------------------- checks
 
   /** The object's name and namespace must match the path. A cluster-scoped object's namespace is cleared. */
-  private checkPlace(object: StoredObject, target: Target, name: string): StoredObject {
+  private checkNameMatchesPath(object: StoredObject, target: Target, name: string): StoredObject {
     const { namespace: said = '', ...metadata } = object.metadata;
     const namespace = target.resource.declaration.namespaced ? target.namespace : '';
     if (name !== '' && !metadata.name)
@@ -317,7 +319,7 @@ export class ApiHandler {
   }
 }
 
-const notForThis = ({ info }: ApiRequest, declaration: ServedResource['declaration']): ApiError =>
+const unsupportedVerb = ({ info }: ApiRequest, declaration: ServedResource['declaration']): ApiError =>
   declaration.custom === undefined ? methodNotAllowed() : methodNotSupported(declaration, info.verb);
 
 function sameContent(next: StoredObject, existing: StoredObject): boolean {

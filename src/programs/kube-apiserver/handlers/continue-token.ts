@@ -5,7 +5,7 @@ import { badRequest, expired } from '../status.ts';
 import type { ListOptions } from './list-options.ts';
 
 /** The revision and key at which a continued or exact list starts; undefined for a current list. */
-export function placeInPast({
+export function historicalStart({
   token,
   match,
   resourceVersion,

@@ -23,8 +23,8 @@ export function readDeleteOptions(request: ApiRequest): DeleteOptions {
 }
 
 function fromBody(value: unknown): DeleteOptions {
-  const said = (value as { readonly kind?: unknown } | null)?.kind ?? kind;
-  if (said !== kind) throw badRequest('decoded object cannot be converted to DeleteOptions');
+  const givenKind = (value as { readonly kind?: unknown } | null)?.kind ?? kind;
+  if (givenKind !== kind) throw badRequest('decoded object cannot be converted to DeleteOptions');
   const { object, error } = decodeObject<DeleteOptions>(value, 'meta.v1.DeleteOptions');
   if (error !== undefined) throw badRequest(error);
   return object;

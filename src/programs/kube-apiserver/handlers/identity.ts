@@ -13,7 +13,7 @@ export const identityStruct = 'struct { APIVersion string "json:\\"apiVersion,om
 const shownBytes = 30;
 export const missingKind = (body: string): string => `Object 'Kind' is missing in '${body}'`;
 
-interface Given {
+interface RawIdentity {
   readonly kind?: unknown;
   readonly apiVersion?: unknown;
   readonly metadata?: { readonly name?: unknown } | null;
@@ -48,53 +48,55 @@ function unreadableIdentity(value: unknown): string | undefined {
   if (typeof value !== 'object' || Array.isArray(value))
     return `${noIdentity}json: cannot unmarshal ${jsonKindOf(value)} into Go value of type ${identityStruct}`;
   for (const field of ['apiVersion', 'kind'] as const) {
-    const text = (value as Given)[field] ?? '';
+    const text = (value as RawIdentity)[field] ?? '';
     if (typeof text !== 'string')
       return `${noIdentity}json: cannot unmarshal ${jsonKindOf(text)} into Go struct field .${field} of type string`;
   }
-  const said = ((value as Given).apiVersion ?? '') as string;
-  return said.split('/').length > 2 ? `unexpected GroupVersion string: ${said}` : undefined;
+  const givenVersion = ((value as RawIdentity).apiVersion ?? '') as string;
+  return givenVersion.split('/').length > 2 ? `unexpected GroupVersion string: ${givenVersion}` : undefined;
 }
 
 /** For built-in kinds, apiVersion and kind default to the path's and must match it. */
-export function checkIdentity(given: Given, kind: string, groupVersion: string): void {
-  const saidKind = (given.kind as string | null | undefined) || kind;
-  const said = (given.apiVersion as string | null | undefined) || groupVersion;
-  if (saidKind === kind && said === groupVersion) return;
-  const problem = otherKindProblem(said, saidKind, groupVersion, kind);
+export function checkIdentity(given: RawIdentity, kind: string, groupVersion: string): void {
+  const givenKind = (given.kind as string | null | undefined) || kind;
+  const givenVersion = (given.apiVersion as string | null | undefined) || groupVersion;
+  if (givenKind === kind && givenVersion === groupVersion) return;
+  const problem = otherKindProblem(givenVersion, givenKind, groupVersion, kind);
   if (problem !== undefined)
-    throw badRequest(`${saidKind} in version "${said.slice(said.indexOf('/') + 1)}" cannot be handled as a ${kind}: ${problem}`);
-  throw badRequest(`the API version in the data (${said}) does not match the expected API version (${groupVersion})`);
+    throw badRequest(
+      `${givenKind} in version "${givenVersion.slice(givenVersion.indexOf('/') + 1)}" cannot be handled as a ${kind}: ${problem}`,
+    );
+  throw badRequest(`the API version in the data (${givenVersion}) does not match the expected API version (${groupVersion})`);
 }
 
 /** Custom resources must state apiVersion and kind. `missing` builds the error if they do not. */
 export function checkCustomIdentity(
-  given: Given,
+  given: RawIdentity,
   { declaration, groupVersion }: ServedResource,
   missing: () => ApiError,
   isPatched = false,
 ): void {
   const kind = (given.kind ?? '') as string;
-  const said = (given.apiVersion ?? '') as string;
+  const givenVersion = (given.apiVersion ?? '') as string;
   if (kind === '') throw missing();
-  if (said !== groupVersion && !isPatched)
-    throw badRequest(`the API version in the data (${said}) does not match the expected API version (${groupVersion})`);
+  if (givenVersion !== groupVersion && !isPatched)
+    throw badRequest(`the API version in the data (${givenVersion}) does not match the expected API version (${groupVersion})`);
   const problems = [
     ...(kind === declaration.kind ? [] : [invalidField('kind', kind, `must be ${declaration.kind}`)]),
-    ...(said === groupVersion ? [] : [invalidField('apiVersion', said, `must be ${groupVersion}`)]),
+    ...(givenVersion === groupVersion ? [] : [invalidField('apiVersion', givenVersion, `must be ${groupVersion}`)]),
   ];
   const name = given.metadata?.name;
-  if (problems.length > 0) throw invalid(groupOf(said), kind, typeof name === 'string' ? name : '', problems, formatFieldError);
+  if (problems.length > 0) throw invalid(groupOf(givenVersion), kind, typeof name === 'string' ? name : '', problems, formatFieldError);
 }
 
 /** Go's conversion error between the two kinds; undefined for another version of the same kind. */
-function otherKindProblem(said: string, saidKind: string, expected: string, kind: string): string | undefined {
-  const isSameGroup = groupOf(said) === groupOf(expected);
-  if (saidKind === kind && (isSameGroup || (kind === 'Event' && findKindDefinition(said, kind) !== undefined))) return undefined;
-  if (findKindDefinition(said, saidKind) === undefined) return unregisteredKind(said, saidKind);
+function otherKindProblem(givenVersion: string, givenKind: string, expected: string, kind: string): string | undefined {
+  const isSameGroup = groupOf(givenVersion) === groupOf(expected);
+  if (givenKind === kind && (isSameGroup || (kind === 'Event' && findKindDefinition(givenVersion, kind) !== undefined))) return undefined;
+  if (findKindDefinition(givenVersion, givenKind) === undefined) return unregisteredKind(givenVersion, givenKind);
   const home = kind === 'Event' ? '' : groupOf(expected);
   const groupName = home === '' ? 'core' : (home.split('.')[0] as string);
-  return `converting (${said.slice(said.indexOf('/') + 1)}.${saidKind}) to (${groupName}.${kind}): unknown conversion`;
+  return `converting (${givenVersion.slice(givenVersion.indexOf('/') + 1)}.${givenKind}) to (${groupName}.${kind}): unknown conversion`;
 }
 
 const groupOf = (groupVersion: string): string => groupVersion.slice(0, Math.max(0, groupVersion.indexOf('/')));

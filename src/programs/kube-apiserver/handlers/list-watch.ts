@@ -16,8 +16,18 @@ import type { WatchCaches } from '../storage/watch-caches.ts';
 import type { Storage } from '../storage/storage.ts';
 import { deliver, type CacheChange, type StoredObject, type WatchCache, type Watcher } from '../storage/watch-cache.ts';
 import type { WatchHub } from '../storage/watch-hub.ts';
-import { placeInPast, anyRevision, tooOld, writeToken } from './continue-token.ts';
-import { inMetaVersion, jsonHeaders, metadataOf, negotiate, respond, shape, tableOf, type Form, type TableOptions } from './negotiate.ts';
+import { historicalStart, anyRevision, tooOld, writeToken } from './continue-token.ts';
+import {
+  inMetaVersion,
+  jsonHeaders,
+  metadataOf,
+  negotiate,
+  respond,
+  shape,
+  tableOf,
+  type ResponseFormat,
+  type TableOptions,
+} from './negotiate.ts';
 import { readListOptions } from './list-options.ts';
 import { selectServed, matching } from './select-objects.ts';
 import { readSelection, type Selection } from './selection.ts';
@@ -50,8 +60,8 @@ export class ListWatch {
     const options = readListOptions(request.info.query, false);
     const selection = readSelection(request.info, resource);
     const cache = this.watchCaches.cache(resource.declaration.storagePrefix);
-    const from = placeInPast(options);
-    if (from !== undefined) return yield* this.listPast(request, resource, selection, form, options.limit, from);
+    const from = historicalStart(options);
+    if (from !== undefined) return yield* this.listAtRevision(request, resource, selection, form, options.limit, from);
     yield* this.makeFresh(cache, options.resourceVersion, resource);
     const { revision } = cache;
     const objects = yield* selectServed(cache, resource, selection);
@@ -105,11 +115,11 @@ export class ListWatch {
   }
 
   /** A page of the past, read from etcd at its revision. */
-  private *listPast(
+  private *listAtRevision(
     request: ApiRequest,
     resource: ServedResource,
     selection: Selection,
-    form: Form,
+    form: ResponseFormat,
     limit: number,
     from: { revision: number; after: string },
   ): Task<HttpResponse> {
@@ -146,7 +156,7 @@ export class ListWatch {
   private page(
     request: ApiRequest,
     resource: ServedResource,
-    form: Form,
+    form: ResponseFormat,
     objects: readonly StoredObject[],
     revision: number,
     limit: number,
@@ -387,7 +397,7 @@ interface WatchOptions {
   readonly selection: Selection;
   /** The selector's predicate, even if it can only run after conversion. */
   readonly matches: Selection['matches'];
-  readonly form: Form;
+  readonly form: ResponseFormat;
   readonly wanted: number;
   readonly initial: boolean;
   readonly bookmarks: boolean;

@@ -6,7 +6,7 @@ import type { ServedResource } from '../registry/resources.ts';
 import { notAcceptable } from '../status.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
 
-export interface Form {
+export interface ResponseFormat {
   readonly kind: 'plain' | 'table' | 'metadata';
   readonly yaml: boolean;
   /** Aggregated discovery was asked for. */
@@ -15,12 +15,12 @@ export interface Form {
   readonly metaVersion?: 'v1beta1';
 }
 
-const plain: Form = { kind: 'plain', yaml: false, aggregated: false };
-const memo = new Map<string, Form | undefined>();
+const plain: ResponseFormat = { kind: 'plain', yaml: false, aggregated: false };
+const memo = new Map<string, ResponseFormat | undefined>();
 const accepted = 'application/json, application/yaml, application/vnd.kubernetes.protobuf';
 
 /** Throws 406 when nothing that was asked for can be made (protobuf alone, for instance). */
-export function negotiate(accept: string | undefined): Form {
+export function negotiate(accept: string | undefined): ResponseFormat {
   if (accept === undefined || accept === '' || accept === 'application/json') return plain;
   if (!memo.has(accept)) memo.set(accept, parseAccept(accept));
   const form = memo.get(accept);
@@ -29,7 +29,7 @@ export function negotiate(accept: string | undefined): Form {
 }
 
 /** Errors are YAML if the client asks for it, else JSON. */
-export function formOfRefusal(accept: string | undefined): Form {
+export function errorFormat(accept: string | undefined): ResponseFormat {
   return accept?.includes('yaml') === true ? (parseAccept(accept) ?? plain) : plain;
 }
 
@@ -45,7 +45,7 @@ const transforms: Readonly<Record<string, 'table' | 'metadata'>> = {
   PartialObjectMetadataList: 'metadata',
 };
 
-function parseAccept(accept: string): Form | undefined {
+function parseAccept(accept: string): ResponseFormat | undefined {
   for (const part of accept.split(',')) {
     const [type = '', ...parameters] = part
       .trim()
@@ -77,7 +77,7 @@ export const noSuchPage: HttpResponse = {
 };
 
 /** A Table, or metadata alone, in the version that was asked for: its own, and that of the objects in it. */
-export function inMetaVersion<T>(form: Form, body: T): T {
+export function inMetaVersion<T>(form: ResponseFormat, body: T): T {
   if (form.metaVersion === undefined || !isMeta(body)) return body;
   const apiVersion = `meta.k8s.io/${form.metaVersion}`;
   const { rows, items } = body;
@@ -95,12 +95,12 @@ function isMeta(
   return (body as { readonly apiVersion?: unknown } | null | undefined)?.apiVersion === 'meta.k8s.io/v1';
 }
 
-export function respond(status: number, body: unknown, form: Form = plain, warnings: readonly string[] = []): HttpResponse {
+export function respond(status: number, body: unknown, form: ResponseFormat = plain, warnings: readonly string[] = []): HttpResponse {
   let headers: Readonly<Record<string, string>> = form.yaml ? yamlHeaders : jsonHeaders;
   if (warnings.length > 0)
     headers = { ...headers, warning: [...new Set(warnings)].map((text) => `299 - ${JSON.stringify(text)}`).join(', ') };
-  const said = inMetaVersion(form, body);
-  return { status, headers, body: form.yaml ? printYaml(said) : said };
+  const versioned = inMetaVersion(form, body);
+  return { status, headers, body: form.yaml ? printYaml(versioned) : versioned };
 }
 
 // ---------------------------------------------------------------- tables
@@ -153,7 +153,7 @@ export const metadataOf = (object: StoredObject): StoredObject => ({
 export function shape(
   resource: ServedResource,
   object: StoredObject,
-  form: Form,
+  form: ResponseFormat,
   includeObject: TableOptions['includeObject'],
   wallMs: number,
 ): unknown {

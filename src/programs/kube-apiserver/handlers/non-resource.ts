@@ -45,7 +45,7 @@ export class NonResource {
     const form = path.startsWith('/api') ? negotiate(http.headers['accept']) : undefined;
     const aggregated = form?.aggregated === true && /^\/apis?\/?$/.test(path);
     const document = this.parts.discovery.document(path, aggregated);
-    if (document === undefined) return this.answerRare(http);
+    if (document === undefined) return this.answerOtherPath(http);
     if (!aggregated) return respond(200, document, form);
     return withTag(http, this.parts.discovery.hash(path), () => {
       const response = respond(200, document, form);
@@ -57,7 +57,7 @@ export class NonResource {
   }
 
   /** Subresources that the cluster's own components never request. */
-  private answerRare(http: HttpRequest): HttpResponse {
+  private answerOtherPath(http: HttpRequest): HttpResponse {
     const { path } = http;
     const { openApi, version, metrics, own } = this.parts;
     if (path.startsWith('/openapi/')) return openApi.answer(http) ?? noSuchPage;

@@ -24,7 +24,7 @@ import { badRequest, conflict, tooLargeRequest, unknownError, unsupportedMediaTy
 import type { StoredObject } from '../storage/watch-cache.ts';
 import { addStrictWarnings, decodeValue } from './decode.ts';
 import { jsonKindOf } from './identity.ts';
-import { decodePatched, type PatchWords } from './patched.ts';
+import { decodePatched, type PatchErrorStyle } from './patched.ts';
 
 export interface Patch {
   readonly isApply: boolean;
@@ -53,7 +53,7 @@ function compilePatch(request: ApiRequest, resource: ServedResource, type: strin
   switch (type) {
     case 'application/json-patch+json': {
       const operations = readOperations(request, body);
-      const words: PatchWords = { strict: strictOperations(request, body), shown };
+      const words: PatchErrorStyle = { strict: strictOperations(request, body), shown };
       return {
         isApply: false,
         change: (existing) => {
@@ -70,7 +70,7 @@ function compilePatch(request: ApiRequest, resource: ServedResource, type: strin
         isApply: false,
         change: (existing) =>
           decodePatched(request, resource, applyMergePatch(existing as unknown as Json, body as Json), existing, {
-            strict: fieldsTwice(request),
+            strict: duplicateFields(request),
             shown,
           }),
       };
@@ -86,7 +86,7 @@ function compilePatch(request: ApiRequest, resource: ServedResource, type: strin
               resource,
               applyStrategicPatch(existing as unknown as Json, body as Json, schema),
               existing,
-              strategicWords(request, resource, body),
+              strategicErrorStyle(request, resource, body),
             );
           } catch (error) {
             if (error instanceof StrategicPatchError) throw badRequest(error.message);
@@ -176,19 +176,19 @@ function decodeApplied(request: ApiRequest, resource: ServedResource, body: unkn
       `failed to create typed patch object (${namespace}/${name}; ${resource.groupVersion}, Kind=${resource.declaration.kind}): ${typedProblemText(problems)}`,
     );
   const read = decodeValue(request, resource, body, undefined, () => undefined);
-  return onlyGiven(read, { metadata: read.metadata, ...body }) as StoredObject;
+  return withoutAddedZeros(read, { metadata: read.metadata, ...body }) as StoredObject;
 }
 
 /** Removes the zero values that decoding added, so that the applier owns only the fields it sent. */
-function onlyGiven(read: unknown, given: unknown): unknown {
+function withoutAddedZeros(read: unknown, given: unknown): unknown {
   if (typeof read !== 'object' || read === null || typeof given !== 'object' || given === null) return read;
   if (Array.isArray(read))
-    return Array.isArray(given) && given.length === read.length ? read.map((each, index) => onlyGiven(each, given[index])) : read;
-  const said = given as Readonly<Record<string, unknown>>;
+    return Array.isArray(given) && given.length === read.length ? read.map((each, index) => withoutAddedZeros(each, given[index])) : read;
+  const givenFields = given as Readonly<Record<string, unknown>>;
   return Object.fromEntries(
     Object.entries(read)
-      .filter(([key]) => Object.hasOwn(said, key))
-      .map(([key, value]) => [key, onlyGiven(value, said[key])]),
+      .filter(([key]) => Object.hasOwn(givenFields, key))
+      .map(([key, value]) => [key, withoutAddedZeros(value, givenFields[key])]),
   );
 }
 
@@ -203,12 +203,12 @@ function asText(result: object): string {
 }
 
 /** The duplicate fields in the text of a merge patch. */
-function fieldsTwice({ http, fieldValidation }: ApiRequest): readonly string[] {
+function duplicateFields({ http, fieldValidation }: ApiRequest): readonly string[] {
   if (fieldValidation === 'Ignore' || typeof http.body !== 'string' || !hasDuplicateFields(http.body)) return [];
   return orderOfFields(http.body).problems;
 }
 
-const mostOperations = 10_000;
+const maxOperations = 10_000;
 
 /** The operations of a JSON patch; `null` has none. */
 function readOperations({ fieldValidation }: ApiRequest, body: unknown): Json {
@@ -227,8 +227,8 @@ function readOperations({ fieldValidation }: ApiRequest, body: unknown): Json {
       if (typeof text !== 'string') refuse(text, `struct field jsonPatchOp.${name} of type string`);
     }
   }
-  if (body.length > mostOperations)
-    throw tooLargeRequest(`The allowed maximum operations in a JSON patch is ${mostOperations}, got ${body.length}`);
+  if (body.length > maxOperations)
+    throw tooLargeRequest(`The allowed maximum operations in a JSON patch is ${maxOperations}, got ${body.length}`);
   return body as Json;
 }
 
@@ -250,9 +250,9 @@ function strictOperations(request: ApiRequest, body: unknown): readonly string[]
 const operationFields: ReadonlySet<string> = new Set(['op', 'path', 'from', 'value']);
 
 /** A strategic merge does not go through JSON upstream, so its errors are worded differently, sorted, and quote the patch. */
-function strategicWords(request: ApiRequest, { declaration }: ServedResource, body: unknown): PatchWords {
+function strategicErrorStyle(request: ApiRequest, { declaration }: ServedResource, body: unknown): PatchErrorStyle {
   return {
-    strict: fieldsTwice(request),
+    strict: duplicateFields(request),
     shown: () => goValue(body),
     unreadable: (result) => convertProblem(result, declaration.definition),
     inOrder: (strict) => [...strict].sort(),

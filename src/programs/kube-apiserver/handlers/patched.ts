@@ -9,7 +9,7 @@ import { addStrictWarnings, withDefaults } from './decode.ts';
 import { checkCustomIdentity, identityStruct, missingKind, unregisteredKind } from './identity.ts';
 
 /** How one patch type words its errors. */
-export interface PatchWords {
+export interface PatchErrorStyle {
   /** Problems of the patch itself: fields that it names twice. Empty when they are ignored. */
   readonly strict: readonly string[];
   /** The invalid value to quote: the result or the patch. */
@@ -29,7 +29,7 @@ export function decodePatched(
   resource: ServedResource,
   value: unknown,
   known: StoredObject,
-  words: PatchWords,
+  words: PatchErrorStyle,
 ): StoredObject {
   const refuse = (problem: string): never => {
     throw invalidObject('', '', '', [invalid('patch', words.shown(value as object), problem)], formatFieldError);

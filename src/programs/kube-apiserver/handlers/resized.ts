@@ -44,7 +44,7 @@ export function resized(resource: ServedResource, next: StoredObject, existing: 
   const fixed: PodSpec = {
     ...old.spec,
     containers: containers.map((container, index) =>
-      withResources(container, otherwiseAsked(container.resources, before[index]?.resources)),
+      withResources(container, withOldCpuAndMemory(container.resources, before[index]?.resources)),
     ),
   };
   if (!sameJson(fixed, old.spec))
@@ -59,7 +59,7 @@ function withResources(container: Container, resources: Container['resources']):
 }
 
 /** The requested resources with CPU and memory reset to their old values, to detect other changes. */
-function otherwiseAsked(resources: Container['resources'], old: Container['resources']): Container['resources'] {
+function withOldCpuAndMemory(resources: Container['resources'], old: Container['resources']): Container['resources'] {
   const munged = (next: Amounts | undefined, before: Amounts | undefined): Amounts => {
     const { cpu: _c, memory: _m, ...others } = next ?? {};
     return { ...others, ...Object.fromEntries(Object.entries(before ?? {}).filter(([name]) => name === 'cpu' || name === 'memory')) };

@@ -20,8 +20,8 @@ import type { StoredObject } from '../storage/watch-cache.ts';
 import { respond } from './negotiate.ts';
 
 const yearSeconds = 365 * 24 * 3600;
-const leastSeconds = 600;
-const mostSeconds = 2 ** 32;
+const minSeconds = 600;
+const maxSeconds = 2 ** 32;
 
 export class TokenRequests {
   private readonly host: Host;
@@ -70,8 +70,8 @@ export class TokenRequests {
         [{ type: 'Invalid', field: 'spec.expirationSeconds', value: seconds, detail }],
         formatFieldError,
       );
-    if (!(seconds >= leastSeconds)) throw refuse('may not specify a duration less than 10 minutes');
-    if (seconds > mostSeconds) throw refuse('may not specify a duration larger than 2^32 seconds');
+    if (!(seconds >= minSeconds)) throw refuse('may not specify a duration less than 10 minutes');
+    if (seconds > maxSeconds) throw refuse('may not specify a duration larger than 2^32 seconds');
     const ref = spec['boundObjectRef'] === undefined || spec['boundObjectRef'] === null ? undefined : fieldsOf(spec['boundObjectRef']);
     const bound = ref === undefined ? {} : yield* this.bind(target, ref);
     const nowSeconds = Math.floor(this.host.clock.wallMs() / 1000);

@@ -22,14 +22,14 @@ const kinds: Readonly<Record<string, string>> = {
 const policies: readonly string[] = ['Foreground', 'Background', 'Orphan'];
 const validations: readonly string[] = ['', 'Ignore', 'Strict', 'Warn'];
 /** Subresources whose query and body are forwarded to a backend. */
-const passedOn: ReadonlySet<string> = new Set(['proxy', 'exec', 'attach', 'portforward']);
+const forwardedSubresources: ReadonlySet<string> = new Set(['proxy', 'exec', 'attach', 'portforward']);
 const maxManagerLength = 128;
 
 /** Throws 422 for invalid options. A delete can also request a dry run in its body. */
 export function withWriteOptions(request: ApiRequest): ApiRequest {
   const { info } = request;
   const kind = kinds[info.verb];
-  if (kind === undefined || passedOn.has(info.subresource)) return request;
+  if (kind === undefined || forwardedSubresources.has(info.subresource)) return request;
   const isDelete = kind === 'DeleteOptions';
   const options = isDelete ? readDeleteOptions(request) : {};
   const errors = isDelete ? validateDelete(options) : validateWrite(request);

@@ -24,12 +24,12 @@ interface Binding {
   readonly subjects?: readonly Subject[];
   readonly roleRef: { readonly kind: string; readonly name: string };
 }
-interface Filed {
+interface SubjectBinding {
   readonly binding: Binding;
   readonly subject: Subject;
 }
 /** A rule with where it comes from. */
-export interface ReachedRule {
+export interface GrantedRule {
   readonly rule: PolicyRule;
   readonly why: string;
 }
@@ -40,9 +40,9 @@ export class RbacAuthorizer {
   private readonly clusterRoles: WatchCache;
   private readonly roles: WatchCache;
   private generation = -1;
-  private clusterIndex = new Map<string, Filed[]>();
-  private namespaceIndex = new Map<string, Map<string, Filed[]>>();
-  private memo = new Map<string, readonly ReachedRule[]>();
+  private clusterIndex = new Map<string, SubjectBinding[]>();
+  private namespaceIndex = new Map<string, Map<string, SubjectBinding[]>>();
+  private memo = new Map<string, readonly GrantedRule[]>();
 
   constructor(watchCaches: WatchCaches) {
     this.clusterBindings = watchCaches.cache('clusterrolebindings');
@@ -77,21 +77,21 @@ export class RbacAuthorizer {
     return [...everywhere, ...local].map((each) => each.rule);
   }
 
-  private reach(user: User, namespace: string): readonly ReachedRule[] {
+  private reach(user: User, namespace: string): readonly GrantedRule[] {
     this.refresh();
     const key = `${namespace}\n${user.name}\n${user.groups.join('\n')}`;
     let reached = this.memo.get(key);
     if (reached === undefined) {
-      reached = this.filedFor(user, namespace).flatMap((filed) => {
+      reached = this.bindingsFor(user, namespace).flatMap((filed) => {
         const { binding, subject } = filed;
         const rules = this.rulesOf(binding) ?? [];
         const where =
           namespace === '' ? `ClusterRoleBinding "${binding.metadata.name}"` : `RoleBinding "${binding.metadata.name}/${namespace}"`;
-        const whom =
+        const subjectText =
           subject.kind === 'ServiceAccount'
             ? `ServiceAccount "${subject.name}/${subject.namespace ?? namespace}"`
             : `${subject.kind} "${subject.name}"`;
-        const why = `RBAC: allowed by ${where} of ${binding.roleRef.kind} "${binding.roleRef.name}" to ${whom}`;
+        const why = `RBAC: allowed by ${where} of ${binding.roleRef.kind} "${binding.roleRef.name}" to ${subjectText}`;
         return rules.map((rule) => ({ rule, why }));
       });
       if (this.memo.size > 2000) this.memo.clear();
@@ -101,7 +101,7 @@ export class RbacAuthorizer {
   }
 
   private missingRoles(user: User, namespace: string): string[] {
-    return this.filedFor(user, namespace)
+    return this.bindingsFor(user, namespace)
       .filter((filed) => this.rulesOf(filed.binding) === undefined)
       .map(({ binding }) => `${binding.roleRef.kind.toLowerCase()}.rbac.authorization.k8s.io "${binding.roleRef.name}" not found`);
   }
@@ -115,10 +115,10 @@ export class RbacAuthorizer {
     return role === undefined ? undefined : ((role as { rules?: readonly PolicyRule[] | null }).rules ?? []);
   }
 
-  private filedFor(user: User, namespace: string): readonly Filed[] {
+  private bindingsFor(user: User, namespace: string): readonly SubjectBinding[] {
     const index = namespace === '' ? this.clusterIndex : this.namespaceIndex.get(namespace);
     if (index === undefined) return [];
-    const found: Filed[] = [...(index.get(`User ${user.name}`) ?? [])];
+    const found: SubjectBinding[] = [...(index.get(`User ${user.name}`) ?? [])];
     for (const group of user.groups) found.push(...(index.get(`Group ${group}`) ?? []));
     const account = serviceAccountOf(user.name);
     if (account !== undefined) found.push(...(index.get(`ServiceAccount ${account.namespace}/${account.name}`) ?? []));
@@ -132,17 +132,17 @@ export class RbacAuthorizer {
     this.memo = new Map();
     this.clusterIndex = new Map();
     this.namespaceIndex = new Map();
-    for (const object of this.clusterBindings.values()) fileBinding(this.clusterIndex, object as unknown as Binding, '');
+    for (const object of this.clusterBindings.values()) indexBinding(this.clusterIndex, object as unknown as Binding, '');
     for (const object of this.bindings.values()) {
       const namespace = object.metadata.namespace ?? '';
       let index = this.namespaceIndex.get(namespace);
       if (index === undefined) this.namespaceIndex.set(namespace, (index = new Map()));
-      fileBinding(index, object as unknown as Binding, namespace);
+      indexBinding(index, object as unknown as Binding, namespace);
     }
   }
 }
 
-function fileBinding(index: Map<string, Filed[]>, binding: Binding, namespace: string): void {
+function indexBinding(index: Map<string, SubjectBinding[]>, binding: Binding, namespace: string): void {
   for (const subject of binding.subjects ?? []) {
     const key =
       subject.kind === 'ServiceAccount'

@@ -79,14 +79,14 @@ export function autoscalerFromStorage(object: StoredObject): StoredObject {
   const others = metrics.filter((metric) => !isCpu(metric) || metric.resource?.target.averageUtilization === undefined);
   const target = metrics.find(isCpu)?.resource?.target.averageUtilization;
   const current = currentMetrics?.find(isCpu)?.resource?.current.averageUtilization;
-  const said: Record<string, string> = {};
-  if (others.length > 0) said[kept.metrics] = JSON.stringify(others.map((metric) => metricTo(metric, 'target')));
+  const extraAnnotations: Record<string, string> = {};
+  if (others.length > 0) extraAnnotations[kept.metrics] = JSON.stringify(others.map((metric) => metricTo(metric, 'target')));
   if ((currentMetrics ?? []).length > 0)
-    said[kept.currentMetrics] = JSON.stringify(currentMetrics?.map((metric) => metricTo(metric, 'current')));
+    extraAnnotations[kept.currentMetrics] = JSON.stringify(currentMetrics?.map((metric) => metricTo(metric, 'current')));
   if (behavior !== undefined)
-    said[kept.behavior] = JSON.stringify(renamed(behavior, (name) => name.charAt(0).toUpperCase() + name.slice(1)));
+    extraAnnotations[kept.behavior] = JSON.stringify(renamed(behavior, (name) => name.charAt(0).toUpperCase() + name.slice(1)));
   if (conditions.length > 0)
-    said[kept.conditions] = JSON.stringify(
+    extraAnnotations[kept.conditions] = JSON.stringify(
       conditions.map(({ type, status: holds, lastTransitionTime, reason, message }) => ({
         type,
         status: holds,
@@ -99,7 +99,9 @@ export function autoscalerFromStorage(object: StoredObject): StoredObject {
     ...object,
     apiVersion: 'autoscaling/v1',
     metadata:
-      Object.keys(said).length === 0 ? object.metadata : { ...object.metadata, annotations: { ...object.metadata.annotations, ...said } },
+      Object.keys(extraAnnotations).length === 0
+        ? object.metadata
+        : { ...object.metadata, annotations: { ...object.metadata.annotations, ...extraAnnotations } },
     spec: { ...spec, ...(target === undefined ? {} : { targetCPUUtilizationPercentage: target }) },
     status: { ...status, currentReplicas, desiredReplicas, ...(current === undefined ? {} : { currentCPUUtilizationPercentage: current }) },
   };

@@ -16,7 +16,7 @@ export interface DeletionStep {
 }
 
 /** Kinds that do not support garbage collection. */
-const withoutCollection = new Set(['events', 'events.events.k8s.io']);
+const withoutGarbageCollection = new Set(['events', 'events.events.k8s.io']);
 /** Kinds that leave their dependants alone unless told otherwise, as they did before there was a garbage collector. */
 const orphaning = new Set(['replicationcontrollers', 'jobs.batch']);
 
@@ -25,7 +25,7 @@ export function decideDeletion(object: StoredObject, resource: string, group: st
   if (grace === 'pending') return { update: undefined, remove: false };
   const name = group === '' ? resource : `${resource}.${group}`;
   const present = object.metadata.finalizers ?? [];
-  const finalizers = withoutCollection.has(name) ? present : decideFinalizers(present, options, orphaning.has(name));
+  const finalizers = withoutGarbageCollection.has(name) ? present : decideFinalizers(present, options, orphaning.has(name));
   const changed = finalizers !== object.metadata.finalizers && !(finalizers.length === 0 && object.metadata.finalizers === undefined);
   const base = changed ? withMeta(object, { finalizers }) : object;
   if (grace === 'none') {

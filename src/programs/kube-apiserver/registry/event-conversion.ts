@@ -22,7 +22,7 @@ const eventFields: readonly (readonly [string, string])[] = [
 ];
 
 /** Fields that core events always have. events.k8s.io omits them when empty, except for the source. */
-const always = ({ deprecatedSource = {}, reportingController = '', reportingInstance = '' }: StoredObject): Fields => ({
+const withRequiredFields = ({ deprecatedSource = {}, reportingController = '', reportingInstance = '' }: StoredObject): Fields => ({
   deprecatedSource,
   reportingController,
   reportingInstance,
@@ -30,19 +30,19 @@ const always = ({ deprecatedSource = {}, reportingController = '', reportingInst
 const isLeftOut = ([field, value]: readonly [string, unknown]): boolean =>
   value === '' && (field === 'reportingComponent' || field === 'reportingInstance');
 /** events.k8s.io always includes the series count; core events omit a zero. */
-function countedSeries({ series }: StoredObject, says: 'always' | 'if any'): Fields {
+function countedSeries({ series }: StoredObject, countMode: 'always' | 'if any'): Fields {
   if (series === undefined || series === null) return {};
   const { count = 0, ...rest } = series as Fields;
-  return { series: says === 'always' || count !== 0 ? { count, ...rest } : rest };
+  return { series: countMode === 'always' || count !== 0 ? { count, ...rest } : rest };
 }
 
 export const eventToStorage = (event: StoredObject): StoredObject =>
-  rename({ ...event, ...always(event), ...countedSeries(event, 'if any') }, 'v1', eventFields);
+  rename({ ...event, ...withRequiredFields(event), ...countedSeries(event, 'if any') }, 'v1', eventFields);
 
 export function eventFromStorage(event: StoredObject): StoredObject {
-  const said = Object.fromEntries(Object.entries(event).filter((each) => !isLeftOut(each))) as unknown as StoredObject;
+  const compacted = Object.fromEntries(Object.entries(event).filter((each) => !isLeftOut(each))) as unknown as StoredObject;
   return rename(
-    { ...said, ...countedSeries(event, 'always') },
+    { ...compacted, ...countedSeries(event, 'always') },
     'events.k8s.io/v1',
     eventFields.map(([a, b]) => [b, a]),
   );

@@ -29,7 +29,7 @@ import { computeWarnings } from '../../../api/warnings/warnings.ts';
 import { convertVersions, readStorageForm, fromStorageForm, toStorageVersion } from './storage-version.ts';
 import { ownMetadata, withoutName } from './system-metadata.ts';
 import { type Target, nameOf, invalidObject, checkPreconditions, detailsOf, admissionRequest, storageKey } from './target.ts';
-const isGoing = (object: StoredObject | undefined): boolean => object?.metadata.deletionTimestamp !== undefined;
+const isTerminating = (object: StoredObject | undefined): boolean => object?.metadata.deletionTimestamp !== undefined;
 
 /** The stored object on which a write builds. One from the watch cache may be stale. */
 interface WriteBase {
@@ -99,8 +99,8 @@ export class RestStore {
       const key = keyFor(declaration.storagePrefix, declaration.namespaced ? target.namespace : '', object.metadata.name);
       const completed = yield* this.complete(target, (hooks) => hooks.beforeCreate?.(object, request.dryRun), object);
       if (request.dryRun) {
-        const there = yield* this.storage.get(key);
-        if (there !== undefined) throw alreadyExists(of, object.metadata.name, isGoing(there));
+        const current = yield* this.storage.get(key);
+        if (current !== undefined) throw alreadyExists(of, object.metadata.name, isTerminating(current));
         return completed.object;
       }
       yield* convertVersions(target.resource, [completed.object], 'stored');
@@ -109,7 +109,7 @@ export class RestStore {
       const written = yield* this.storage.write(key, stored, 0, lease);
       if (written.ok) return yield* readStorageForm(target.resource, written.object);
       if (completed.undo !== undefined) yield* completed.undo();
-      if (!generated) throw alreadyExists(of, object.metadata.name, isGoing(yield* this.storage.get(key)));
+      if (!generated) throw alreadyExists(of, object.metadata.name, isTerminating(yield* this.storage.get(key)));
       if (attempt >= 7) throw generateNameConflict(of, object.metadata.name);
       object = withMeta(object, { name: this.generateName(object.metadata.generateName ?? '') });
     }
@@ -372,8 +372,8 @@ export class RestStore {
 function filledFields(before: StoredObject, after: StoredObject): readonly string[] {
   if (before === after) return [];
   const was = ((before as { readonly spec?: unknown }).spec ?? {}) as Readonly<Record<string, unknown>>;
-  const is = ((after as { readonly spec?: unknown }).spec ?? {}) as Readonly<Record<string, unknown>>;
-  return Object.keys(is)
-    .filter((key) => was[key] !== is[key])
+  const newSpec = ((after as { readonly spec?: unknown }).spec ?? {}) as Readonly<Record<string, unknown>>;
+  return Object.keys(newSpec)
+    .filter((key) => was[key] !== newSpec[key])
     .map((key) => `spec.${key}`);
 }

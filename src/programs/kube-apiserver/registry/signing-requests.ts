@@ -4,15 +4,15 @@ import { fieldsOf, specOf, type Fields } from '../admission/plugin.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
 import type { ApiRequest } from './request.ts';
 
-export function signedByAsker({ user }: ApiRequest, object: StoredObject): StoredObject {
+export function withRequester({ user }: ApiRequest, object: StoredObject): StoredObject {
   const { username: _name, uid: _uid, groups: _groups, extra: _extra, ...spec } = specOf(object);
-  const asker = {
+  const requester = {
     username: user.name,
     groups: user.groups,
     ...(user.uid === undefined ? {} : { uid: user.uid }),
     ...(Object.keys(user.extra).length === 0 ? {} : { extra: user.extra }),
   };
-  return { ...object, spec: { ...spec, ...asker }, status: {} };
+  return { ...object, spec: { ...spec, ...requester }, status: {} };
 }
 
 /** Conditions that came without times get them. */

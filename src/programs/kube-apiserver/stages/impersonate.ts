@@ -21,7 +21,7 @@ const listOf = (header: string | undefined): readonly string[] =>
     .filter((each) => each !== '');
 
 /** Returns undefined if the request has no impersonation headers. */
-function wantedBy({ headers }: HttpRequest): Wanted | undefined {
+function readImpersonation({ headers }: HttpRequest): Wanted | undefined {
   const extra: Record<string, readonly string[]> = Object.create(null) as Record<string, readonly string[]>;
   let found = false;
   for (const name in headers) {
@@ -49,7 +49,7 @@ function unescapeKey(key: string): string {
 
 /** The user to act as, or undefined without impersonation. Throws if it is not allowed. */
 export function impersonated(user: User, http: HttpRequest, authorizer: Authorizer): User | undefined {
-  const wanted = wantedBy(http);
+  const wanted = readImpersonation(http);
   if (wanted === undefined) return undefined;
   if (wanted.user === '') throw internalError('requested groups, uid or extra fields without impersonating a user');
   const check = (what: Pick<Attributes, 'resource' | 'name'> & Partial<Attributes>): void => {
@@ -74,12 +74,12 @@ export function impersonated(user: User, http: HttpRequest, authorizer: Authoriz
     for (const name of values) check({ group: 'authentication.k8s.io', resource: 'userextras', subresource: key, name });
   if (wanted.uid !== '') check({ group: 'authentication.k8s.io', resource: 'uids', name: wanted.uid });
   const implied = account === undefined ? [] : ['system:serviceaccounts', `system:serviceaccounts:${account.namespace}`];
-  const groups = withStandingGroup(wanted.user, wanted.groups.length > 0 ? wanted.groups : implied);
+  const groups = withImplicitGroup(wanted.user, wanted.groups.length > 0 ? wanted.groups : implied);
   return { name: wanted.user, ...(wanted.uid === '' ? {} : { uid: wanted.uid }), groups, extra: wanted.extra, method: 'impersonation' };
 }
 
 /** Adds the authenticated (or, for anonymous, unauthenticated) group unless one of them is given. */
-function withStandingGroup(user: string, groups: readonly string[]): readonly string[] {
+function withImplicitGroup(user: string, groups: readonly string[]): readonly string[] {
   if (groups.includes(authenticatedGroup) || groups.includes(unauthenticatedGroup)) return groups;
   return [...groups, user === anonymous.name ? unauthenticatedGroup : authenticatedGroup];
 }

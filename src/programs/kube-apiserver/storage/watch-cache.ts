@@ -295,8 +295,8 @@ export class WatchCache {
   transition(watcher: Watcher, change: CacheChange): CacheChange['type'] | undefined {
     if (change.revision <= watcher.fromRevision) return undefined;
     const was = change.previous !== undefined && this.selects(watcher, change.previous);
-    const is = change.type !== 'DELETED' && this.selects(watcher, change.object);
-    if (is) return was ? 'MODIFIED' : 'ADDED';
+    const matchesNow = change.type !== 'DELETED' && this.selects(watcher, change.object);
+    if (matchesNow) return was ? 'MODIFIED' : 'ADDED';
     return was ? 'DELETED' : undefined;
   }
 

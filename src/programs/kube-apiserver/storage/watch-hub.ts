@@ -135,7 +135,7 @@ export class WatchHub {
           const { kv } = event;
           if (kv.modRevision <= cache.revision) {
             // One revision may change several keys (a transaction); an older one was seen before the stream broke.
-            if (kv.modRevision < cache.revision || !this.isNews(cache, kv.key, kv.modRevision, event.type)) continue;
+            if (kv.modRevision < cache.revision || !this.changesCache(cache, kv.key, kv.modRevision, event.type)) continue;
           }
           if (event.type === 'PUT') cache.put(kv.key, kv.value, kv.modRevision, event.cause);
           else cache.remove(kv.key, kv.modRevision, event.cause);
@@ -148,7 +148,7 @@ export class WatchHub {
     }
   }
 
-  private isNews(cache: WatchCache, key: string, revision: number, type: 'PUT' | 'DELETE'): boolean {
+  private changesCache(cache: WatchCache, key: string, revision: number, type: 'PUT' | 'DELETE'): boolean {
     const known = cache.get(key);
     return type === 'DELETE' ? known !== undefined : known === undefined || Number(known.metadata.resourceVersion) < revision;
   }

@@ -13,32 +13,36 @@ import { fakeEtcd } from './fake-etcd.ts';
 
 const epochMs = 1_767_225_600_000;
 let serial = 1;
-const dice = { hex: (digits: number): string => (serial++).toString(16).padStart(digits, '0') };
+const countingRandom = { hex: (digits: number): string => (serial++).toString(16).padStart(digits, '0') };
 const times = { notBeforeMs: epochMs - 1000, notAfterMs: epochMs + 365 * 86_400_000 };
-export const ca = issueCertificate(dice, { commonName: 'kubernetes', isCa: true, ...times });
+export const ca = issueCertificate(countingRandom, { commonName: 'kubernetes', isCa: true, ...times });
 /** A serving certificate of a neighbour, as files. */
 export const servingFiles = (
   commonName: string,
   names: readonly string[],
   addresses: readonly string[],
 ): { readonly certificate: string; readonly key: string } => {
-  const pair = issueCertificate(dice, { commonName, dnsNames: names, ipAddresses: addresses, usages: ['server auth'], ...times }, ca);
+  const pair = issueCertificate(
+    countingRandom,
+    { commonName, dnsNames: names, ipAddresses: addresses, usages: ['server auth'], ...times },
+    ca,
+  );
   return { certificate: encodeCertificate(pair.certificate), key: encodePrivateKey(pair.privateKey) };
 };
 const serving = (ip: string): KeyPair =>
   issueCertificate(
-    dice,
+    countingRandom,
     { commonName: 'kube-apiserver', ipAddresses: [ip, '127.0.0.1', '10.96.0.1'], usages: ['server auth'], ...times },
     ca,
   );
 export const clientIdentity = (commonName: string, ...organizations: string[]): TlsIdentity => ({
-  own: issueCertificate(dice, { commonName, organizations, usages: ['client auth'], ...times }, ca),
+  own: issueCertificate(countingRandom, { commonName, organizations, usages: ['client auth'], ...times }, ca),
   trust: [ca.certificate],
 });
 /** One whose certificate ends so soon after the world's beginning. */
 export const shortLivedIdentity = (validMs: number, commonName: string, ...organizations: string[]): TlsIdentity => ({
   own: issueCertificate(
-    dice,
+    countingRandom,
     { commonName, organizations, usages: ['client auth'], ...times, notAfterMs: times.notBeforeMs + validMs },
     ca,
   ),

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { RequestFacts } from '../../../api/certificates/request-facts.ts';
 import type { CertificateSigningRequest } from '../../../api/generated/certificates-v1.ts';
 import { formatTime } from '../../../api/meta/time.ts';
-import { reasonToGo } from './cleaner.ts';
+import { deletionReason } from './cleaner.ts';
 import { signerProblem, type SigningRequest } from './request.ts';
 
 const facts = (parts: Partial<RequestFacts> = {}): RequestFacts => ({
@@ -59,7 +59,7 @@ describe('old requests', () => {
     ['Denied', hour + 1000, 'denied an hour ago'],
     ['Failed', hour + 1000, 'failed an hour ago'],
     ['Approved', 30 * hour, undefined],
-  ] as const)('%s after %d ms: %s', (type, ms, why) => expect(reasonToGo(decided(type), 1_767_225_600_000 + ms)).toBe(why));
+  ] as const)('%s after %d ms: %s', (type, ms, why) => expect(deletionReason(decided(type), 1_767_225_600_000 + ms)).toBe(why));
   it('signed ones an hour after their approval', () =>
-    expect(reasonToGo(decided('Approved', 'eA=='), 1_767_225_600_000 + hour + 1000)).toBe('approved an hour ago'));
+    expect(deletionReason(decided('Approved', 'eA=='), 1_767_225_600_000 + hour + 1000)).toBe('approved an hour ago'));
 });

@@ -12,7 +12,7 @@ import { conditionOf, type SigningRequest } from './request.ts';
 const hourMs = 3_600_000;
 
 /** The reason to delete the request now, or undefined. */
-export function reasonToGo(request: SigningRequest, wallMs: number): string | undefined {
+export function deletionReason(request: SigningRequest, wallMs: number): string | undefined {
   const olderThan = (time: string | undefined, ms: number): boolean => wallMs - (parseTime(time) ?? wallMs) > ms;
   const certificate = request.status?.certificate ?? '';
   if (certificate !== '' && decodeCertificates(decodeBase64(certificate) ?? '').some(({ notAfterMs }) => notAfterMs < wallMs))
@@ -32,7 +32,7 @@ export function startCertificateCleaner(context: ControllerContext): void {
   const requests = context.informer<SigningRequest>(refs.signingRequests);
   function* sweep(): Task<void> {
     for (const request of requests.list()) {
-      const why = reasonToGo(request, context.wallMs());
+      const why = deletionReason(request, context.wallMs());
       if (why === undefined) continue;
       try {
         yield* client.delete(refs.signingRequests, '', request.metadata.name);

@@ -62,7 +62,7 @@ export function signerProblem(request: SigningRequest, facts: RequestFacts): str
   }
 }
 
-const isNodes = ({ organizations }: RequestFacts): boolean => organizations.length === 1 && organizations[0] === 'system:nodes';
+const isInNodesGroup = ({ organizations }: RequestFacts): boolean => organizations.length === 1 && organizations[0] === 'system:nodes';
 const isNode = ({ commonName }: RequestFacts): boolean => commonName.startsWith('system:node:');
 const wrongOrganization = 'subject organization is not system:nodes';
 const wrongName = 'subject common name does not begin with system:node:';
@@ -77,7 +77,7 @@ function usageProblem(usages: readonly string[], purpose: 'client auth' | 'serve
 }
 
 function servingProblem(facts: RequestFacts, usages: readonly string[]): string | undefined {
-  if (!isNodes(facts)) return wrongOrganization;
+  if (!isInNodesGroup(facts)) return wrongOrganization;
   if (facts.dnsNames.length === 0 && facts.ipAddresses.length === 0) return 'DNS or IP subjectAltName is required';
   if (facts.emailAddresses.length > 0) return 'Email subjectAltNames are not allowed';
   if (facts.uris.length > 0) return 'URI subjectAltNames are not allowed';
@@ -85,7 +85,7 @@ function servingProblem(facts: RequestFacts, usages: readonly string[]): string 
 }
 
 export function kubeletClientProblem(facts: RequestFacts, usages: readonly string[]): string | undefined {
-  if (!isNodes(facts)) return wrongOrganization;
+  if (!isInNodesGroup(facts)) return wrongOrganization;
   if (facts.dnsNames.length > 0) return 'DNS subjectAltNames are not allowed';
   if (facts.emailAddresses.length > 0) return 'Email subjectAltNames are not allowed';
   if (facts.ipAddresses.length > 0) return 'IP subjectAltNames are not allowed';

@@ -56,9 +56,8 @@ export function startCertificateSigner(context: ControllerContext): void {
 
   function issue({ spec }: SigningRequest, facts: RequestFacts, authority: KeyPair): KeyPair {
     const wallMs = context.wallMs();
-    const longestMs = context.flags.durationMs('cluster-signing-duration', 8760 * hourMs);
-    const lifeMs =
-      spec.expirationSeconds === undefined ? longestMs : Math.min(longestMs, Math.max(10 * minuteMs, spec.expirationSeconds * 1000));
+    const maxMs = context.flags.durationMs('cluster-signing-duration', 8760 * hourMs);
+    const lifeMs = spec.expirationSeconds === undefined ? maxMs : Math.min(maxMs, Math.max(10 * minuteMs, spec.expirationSeconds * 1000));
     const usages = (spec.usages ?? []).filter(
       (usage): usage is 'client auth' | 'server auth' => usage === 'client auth' || usage === 'server auth',
     );

@@ -41,7 +41,7 @@ export function startCronJobController(context: ControllerContext): void {
     const mine = jobs.byIndex('owner', cron.metadata.uid ?? '');
     yield* cleanUp(cron, mine);
     // A Job missing from status.active may mean that the cached CronJob is stale, so read it again.
-    if (mine.some((job) => isForgotten(cron as CronJob, job)))
+    if (mine.some((job) => isMissingFromStatus(cron as CronJob, job)))
       cron = yield* client.get<CronJob>(refs.cronJobs, cron.metadata.namespace ?? '', cron.metadata.name);
     let status = yield* noteJobs(cron, mine);
     const schedule = parseSchedule(cron.spec.schedule);
@@ -144,7 +144,7 @@ export function startCronJobController(context: ControllerContext): void {
   function* noteJobs(cron: CronJob, mine: readonly Job[]): Task<NonNullable<CronJob['status']>> {
     let { active = [], lastSuccessfulTime } = cron.status ?? {};
     for (const job of mine) {
-      if (isForgotten(cron, job))
+      if (isMissingFromStatus(cron, job))
         recorder.event(
           named(cron),
           'Warning',
@@ -224,7 +224,7 @@ export function startCronJobController(context: ControllerContext): void {
 }
 
 /** Whether an unfinished Job of this CronJob is missing from status.active. */
-function isForgotten({ status }: CronJob, job: Job): boolean {
+function isMissingFromStatus({ status }: CronJob, job: Job): boolean {
   return !isFinished(job) && status?.active?.some(({ uid }) => uid === job.metadata.uid) !== true;
 }
 

@@ -6,7 +6,7 @@ import { matchesSelector, toSelector } from '../../../api/meta/labels.ts';
 import { isNamespaceTerminating, isNotFound } from '../../../client/api-error.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { claimObjects, formerAndFutureOwners } from '../shared/adopt.ts';
-import { slowStart, together } from '../shared/batch.ts';
+import { slowStart, runConcurrently } from '../shared/batch.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { Expectations } from '../shared/expectations.ts';
 import { keyOf, ownerFinder, ownerRef, refs } from '../shared/objects.ts';
@@ -195,7 +195,7 @@ export function startDaemonSetController(context: ControllerContext): void {
         if (!isNotFound(error)) throw error;
       }
     }
-    const errors = yield* together(host, 'delete pod', removing.map(drop));
+    const errors = yield* runConcurrently(host, 'delete pod', removing.map(drop));
     return made.error ?? errors[0];
   }
 

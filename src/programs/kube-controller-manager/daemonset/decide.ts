@@ -51,10 +51,10 @@ export interface Placement {
 }
 
 export function decidePlacement(template: PodSpec, node: Node): Placement {
-  const no = { shouldRun: false, shouldContinue: false };
-  if ((template.nodeName ?? '') !== '' && template.nodeName !== node.metadata.name) return no;
+  const notOnThisNode = { shouldRun: false, shouldContinue: false };
+  if ((template.nodeName ?? '') !== '' && template.nodeName !== node.metadata.name) return notOnThisNode;
   const spec = addDaemonTolerations(template);
-  if (requiredNodes(spec)?.(node.metadata.name, node.metadata.labels ?? {}) === false) return no;
+  if (requiredNodes(spec)?.(node.metadata.name, node.metadata.labels ?? {}) === false) return notOnThisNode;
   const tolerated = (taint: Taint): boolean => (spec.tolerations ?? []).some((toleration) => toleratesTaint(toleration, taint));
   const untolerated = (node.spec?.taints ?? [])
     .filter(({ effect }) => effect === 'NoExecute' || effect === 'NoSchedule')
@@ -197,14 +197,14 @@ export function computeStatus(
 ): DaemonSetStatus {
   let desired = 0;
   let current = 0;
-  let mis = 0;
+  let misscheduled = 0;
   let ready = 0;
   let updated = 0;
   let available = 0;
   for (const node of nodes) {
     const here = byNode.get(node.metadata.name) ?? [];
     if (!decidePlacement(set.spec.template.spec, node).shouldRun) {
-      if (here.some((pod) => !isTerminal(pod) || isTerminating(pod))) mis++;
+      if (here.some((pod) => !isTerminal(pod) || isTerminating(pod))) misscheduled++;
       continue;
     }
     desired++;
@@ -223,7 +223,7 @@ export function computeStatus(
   const unavailable = desired - available;
   return {
     currentNumberScheduled: current,
-    numberMisscheduled: mis,
+    numberMisscheduled: misscheduled,
     desiredNumberScheduled: desired,
     numberReady: ready,
     ...(set.metadata.generation === undefined ? {} : { observedGeneration: set.metadata.generation }),

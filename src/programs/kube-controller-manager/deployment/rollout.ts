@@ -62,12 +62,12 @@ export class Rollout {
     this.sets = all;
   }
 
-  private get olds(): readonly ReplicaSet[] {
+  private get oldSets(): readonly ReplicaSet[] {
     return this.sets.filter(({ metadata }) => metadata.uid !== this.newSet?.metadata.uid);
   }
 
   private get all(): readonly ReplicaSet[] {
-    return this.newSet === undefined ? this.olds : [...this.olds, this.newSet];
+    return this.newSet === undefined ? this.oldSets : [...this.oldSets, this.newSet];
   }
 
   private get namespace(): string {
@@ -121,7 +121,7 @@ export class Rollout {
     const active = this.all.filter((set) => replicasOf(set) > 0);
     let only: ReplicaSet | undefined;
     if (active.length === 1) only = active[0];
-    else if (active.length === 0) only = this.newSet ?? [...this.olds].sort((a, b) => compare(revisionOf(b), revisionOf(a)))[0];
+    else if (active.length === 0) only = this.newSet ?? [...this.oldSets].sort((a, b) => compare(revisionOf(b), revisionOf(a)))[0];
     if (only !== undefined) {
       if (replicasOf(only) !== replicasOf(this.deployment)) yield* this.scale(only, replicasOf(this.deployment));
       return;
@@ -132,7 +132,7 @@ export class Rollout {
       Number(this.newSet.metadata.annotations?.[desiredReplicasAnnotation]) === replicasOf(this.deployment) &&
       (this.newSet.status?.availableReplicas ?? 0) === replicasOf(this.deployment);
     if (saturated) {
-      for (const old of this.olds) if (replicasOf(old) > 0) yield* this.scale(old, 0);
+      for (const old of this.oldSets) if (replicasOf(old) > 0) yield* this.scale(old, 0);
       return;
     }
     if (!isRollingUpdate(this.deployment)) return;
@@ -149,7 +149,7 @@ export class Rollout {
       yield* this.scale(newSet, wanted);
       return yield* this.rolloutStatus();
     }
-    const scales = decideOldScales(this.deployment, this.all, newSet, this.olds);
+    const scales = decideOldScales(this.deployment, this.all, newSet, this.oldSets);
     for (const { set, replicas } of scales) yield* this.scale(set, replicas);
     if (scales.length > 0) return yield* this.rolloutStatus();
     if (isComplete(this.deployment, this.deployment.status ?? {})) yield* this.cleanup();
@@ -158,13 +158,13 @@ export class Rollout {
 
   *recreate(): Task<void> {
     yield* this.findNew(false);
-    const active = this.olds.filter((set) => replicasOf(set) > 0);
+    const active = this.oldSets.filter((set) => replicasOf(set) > 0);
     if (active.length > 0) {
       for (const set of active) yield* this.scale(set, 0);
       return yield* this.rolloutStatus();
     }
     // Wait until all old pods have stopped.
-    const oldPods = this.olds.some((set) =>
+    const oldPods = this.oldSets.some((set) =>
       this.dependencies.pods.byIndex('owner', set.metadata.uid ?? '').some((pod) => !isTerminal(pod)),
     );
     if (oldPods) return yield* this.rolloutStatus();
@@ -342,7 +342,7 @@ export class Rollout {
   }
 
   private *cleanup(): Task<void> {
-    for (const set of decideCleanup(this.deployment, this.olds)) {
+    for (const set of decideCleanup(this.deployment, this.oldSets)) {
       try {
         yield* this.dependencies.client.delete(refs.replicaSets, this.namespace, set.metadata.name);
       } catch (error) {

@@ -2,7 +2,7 @@
 import type { Pod, Service, EndpointAddress, EndpointPort, EndpointSubset } from '../../../api/generated/core-v1.ts';
 import { canonicalText } from '../../../api/meta/hash.ts';
 import { ascending } from '../../../api/meta/order.ts';
-import { addressOf, findPort, mayServe } from '../shared/service-pods.ts';
+import { addressOf, findPort, canBeEndpoint } from '../shared/service-pods.ts';
 import { isReady, isTerminating } from '../shared/pods.ts';
 
 /** At most this many addresses; more are cut, and an annotation says so. */
@@ -26,7 +26,7 @@ export function computeSubsets(service: Service, pods: readonly Pod[]): readonly
     (service.spec.publishNotReadyAddresses === true || isReady(pod) ? group.ready : group.notReady).push(address);
   };
   for (const pod of pods) {
-    if (!mayServe(pod) || (isTerminating(pod) && service.spec.publishNotReadyAddresses !== true)) continue;
+    if (!canBeEndpoint(pod) || (isTerminating(pod) && service.spec.publishNotReadyAddresses !== true)) continue;
     const ports: EndpointPort[] = [];
     for (const port of service.spec.ports ?? []) {
       const number = findPort(pod, port);

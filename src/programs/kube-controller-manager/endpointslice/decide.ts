@@ -4,7 +4,7 @@ import type { Node, Pod, Service } from '../../../api/generated/core-v1.ts';
 import type { Endpoint, EndpointSlice, EndpointPort } from '../../../api/generated/discovery-v1.ts';
 import { canonicalText } from '../../../api/meta/hash.ts';
 import { hostnameFor } from '../endpoints/decide.ts';
-import { addressOf, findPort, mayServe } from '../shared/service-pods.ts';
+import { addressOf, findPort, canBeEndpoint } from '../shared/service-pods.ts';
 import { isReady, isTerminating } from '../shared/pods.ts';
 
 const maxEndpointsPerSlice = 100;
@@ -21,7 +21,7 @@ export function computeGroups(service: Service, pods: readonly Pod[], node: (nam
   const publishAll = service.spec.publishNotReadyAddresses === true;
   for (const addressType of service.spec.ipFamilies ?? ['IPv4']) {
     for (const pod of pods) {
-      const address = mayServe(pod) ? addressOf(pod, addressType) : undefined;
+      const address = canBeEndpoint(pod) ? addressOf(pod, addressType) : undefined;
       if (address === undefined) continue;
       const ports: EndpointPort[] = [];
       for (const port of service.spec.ports ?? []) {
@@ -157,17 +157,17 @@ function reconcileGroup(
     if (entry.changed) entry.endpoints.push(...rest.splice(0, maxEndpointsPerSlice - entry.endpoints.length));
   }
   while (rest.length > 0) {
-    const roomy =
+    const sliceWithRoom =
       rest.length >= maxEndpointsPerSlice
         ? undefined
         : kept
             .filter(({ endpoints }) => endpoints.length + rest.length <= maxEndpointsPerSlice)
             .sort((left, right) => right.endpoints.length - left.endpoints.length)[0];
-    if (roomy === undefined)
+    if (sliceWithRoom === undefined)
       create.push({ addressType: group.addressType, ports: group.ports, endpoints: rest.splice(0, maxEndpointsPerSlice) });
     else {
-      roomy.endpoints.push(...rest.splice(0));
-      roomy.changed = true;
+      sliceWithRoom.endpoints.push(...rest.splice(0));
+      sliceWithRoom.changed = true;
     }
   }
   for (const { slice, endpoints, changed } of kept)

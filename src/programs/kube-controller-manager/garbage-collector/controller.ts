@@ -5,10 +5,10 @@ import type { ResourceRef } from '../../../client/contract.ts';
 import { RetryError } from '../../../client/controller.ts';
 import { NetworkError } from '../../../kernel/network/network-error.ts';
 import type { Task } from '../../../kernel/task.ts';
-import { together } from '../shared/batch.ts';
+import { runConcurrently } from '../shared/batch.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { apiVersionOf, discover } from '../shared/discovery.ts';
-import { decideFate, foregroundFinalizer, orphanFinalizer, OwnerGraph, type GraphNode } from './graph.ts';
+import { decideCollection, foregroundFinalizer, orphanFinalizer, OwnerGraph, type GraphNode } from './graph.ts';
 
 const discoveryPeriodMs = 30_000;
 
@@ -86,7 +86,7 @@ export function startGarbageCollector(context: ControllerContext): void {
       else if (state === 'waiting') waiting.push(owner.uid);
       else solid.push(owner.uid);
     }
-    const verdict = decideFate({ solid, dangling, waiting }, node.dependents.size > 0, latest.metadata.finalizers ?? []);
+    const verdict = decideCollection({ solid, dangling, waiting }, node.dependents.size > 0, latest.metadata.finalizers ?? []);
     if (verdict.kind === 'keep') return;
     if (verdict.kind === 'drop-owners') {
       yield* dropOwners(resource, latest, verdict.uids);
@@ -145,7 +145,7 @@ export function startGarbageCollector(context: ControllerContext): void {
     const node = graph.get(uid);
     if (node?.ref === undefined) return;
     const { ref } = node;
-    const errors = yield* together(
+    const errors = yield* runConcurrently(
       host,
       'orphan',
       [...node.dependents].map((dependent) => letGo(dependent, uid)),

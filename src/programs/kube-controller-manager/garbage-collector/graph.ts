@@ -27,7 +27,7 @@ export interface PendingWork {
   readonly attemptToOrphan: (node: GraphNode) => void;
 }
 
-const nobody: readonly OwnerReference[] = [];
+const noOwners: readonly OwnerReference[] = [];
 
 export class OwnerGraph {
   private readonly nodes = new Map<string, GraphNode>();
@@ -60,7 +60,7 @@ export class OwnerGraph {
   observe(object: ApiObject, ref: ResourceRef): void {
     const { metadata } = object;
     const uid = metadata.uid ?? '';
-    const owners = metadata.ownerReferences ?? nobody;
+    const owners = metadata.ownerReferences ?? noOwners;
     let node = this.nodes.get(uid);
     if (node === undefined) {
       // Most objects have neither owners nor dependents, and cost only one lookup.
@@ -180,7 +180,7 @@ export type Verdict =
   | { readonly kind: 'delete'; readonly policy: 'Background' | 'Foreground' | 'Orphan' };
 
 /** Keeps the object while one owner exists that is not itself waiting for its dependents to be deleted. */
-export function decideFate(
+export function decideCollection(
   owners: { readonly solid: readonly string[]; readonly dangling: readonly string[]; readonly waiting: readonly string[] },
   hasDependents: boolean,
   finalizers: readonly string[],

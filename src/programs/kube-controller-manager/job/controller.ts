@@ -12,7 +12,7 @@ import { Expectations } from '../shared/expectations.ts';
 import { controllerOf, keyOf, ownerFinder, ownerRef, refs } from '../shared/objects.ts';
 import { PodControl } from '../shared/pod-control.ts';
 import { isTerminating } from '../shared/pods.ts';
-import { countEnded, countPods, decideEnding, isFinished, isManagedElsewhere, isTracked, trackingFinalizer } from './decide.ts';
+import { countEnded, countPods, decideOutcome, isFinished, isManagedElsewhere, isTracked, trackingFinalizer } from './decide.ts';
 import { apiVersion, JobPods, named } from './job-pods.ts';
 import { condition, JobTally } from './job-tally.ts';
 
@@ -45,14 +45,14 @@ export function startJobController(context: ControllerContext): void {
   });
   pods.onChange(({ type, object, old }) => {
     const key = ownerKey(object);
-    const wanting = type === 'delete' ? [] : others(object, old);
-    for (const other of wanting) queue.add(other);
+    const otherOwners = type === 'delete' ? [] : others(object, old);
+    for (const other of otherOwners) queue.add(other);
     if (key === undefined) {
       const owner = controllerOf(object);
       if (
         type !== 'delete' &&
         isTracked(object) &&
-        (owner === undefined ? !wanting.some((each) => wouldAdopt(jobs.get(each), object)) : owner.kind === 'Job')
+        (owner === undefined ? !otherOwners.some((each) => wouldAdopt(jobs.get(each), object)) : owner.kind === 'Job')
       )
         queue.add(`orphan:${keyOf(object)}`);
       return;
@@ -88,7 +88,7 @@ export function startJobController(context: ControllerContext): void {
     let count = countPods(job, mine);
     let startTime = job.status?.startTime;
     if (startTime === undefined && job.spec.suspend !== true) startTime = context.now();
-    let ending = decideEnding(startTime === undefined ? job : { ...job, status: { ...job.status, startTime } }, count, context.wallMs());
+    let ending = decideOutcome(startTime === undefined ? job : { ...job, status: { ...job.status, startTime } }, count, context.wallMs());
     let conditions: readonly JobCondition[] = job.status?.conditions ?? [];
     let active = count.active.length;
     let { terminating, ready } = count;

@@ -119,7 +119,7 @@ export function countPods(job: Job, pods: readonly Pod[]): Count {
 }
 
 /** Remaining pods of a finished Job: failed if the Job failed, else ignored. */
-export function countEnded(count: Count, pods: readonly Pod[], { type }: Ending): Count {
+export function countEnded(count: Count, pods: readonly Pod[], { type }: JobOutcome): Count {
   const counted = new Set([...count.newSucceeded, ...count.newFailed, ...count.newIgnored]);
   const left = pods.filter((pod) => isTracked(pod) && !counted.has(pod));
   if (type === 'Complete') return { ...count, newIgnored: [...count.newIgnored, ...left] };
@@ -158,10 +158,10 @@ export function indexBackoffLeftMs({ count, lastMs }: { readonly count: number; 
   return count === 0 ? 0 : Math.max(0, lastMs + Math.min(10_000 * 2 ** Math.min(count - 1, 6), 600_000) - wallMs);
 }
 
-export type Ending = { readonly type: 'Complete' | 'Failed'; readonly reason: string; readonly message: string };
+export type JobOutcome = { readonly type: 'Complete' | 'Failed'; readonly reason: string; readonly message: string };
 
 /** Whether the Job is over, and why. */
-export function decideEnding(job: Job, count: Count, wallMs: number): Ending | undefined {
+export function decideOutcome(job: Job, count: Count, wallMs: number): JobOutcome | undefined {
   const decided = decidedBefore(job) ?? decideByFailurePolicy(job, count);
   if (decided !== undefined) return decided;
   const startedMs = parseTime(job.status?.startTime);
@@ -179,7 +179,7 @@ export function decideEnding(job: Job, count: Count, wallMs: number): Ending | u
 }
 
 /** The outcome that an earlier reconcile recorded. It is final, however the remaining pods end. */
-function decidedBefore(job: Job): Ending | undefined {
+function decidedBefore(job: Job): JobOutcome | undefined {
   for (const { type, status, reason = '', message = '' } of job.status?.conditions ?? []) {
     if (status !== 'True') continue;
     if (type === 'SuccessCriteriaMet') return { type: 'Complete', reason, message };
@@ -188,7 +188,7 @@ function decidedBefore(job: Job): Ending | undefined {
   return undefined;
 }
 
-function decideByIndexes(job: Job, count: Count): Ending | undefined {
+function decideByIndexes(job: Job, count: Count): JobOutcome | undefined {
   const { completions = 0, maxFailedIndexes, successPolicy } = job.spec;
   const { failedIndexes, succeededIndexes } = count;
   if (maxFailedIndexes !== undefined && failedIndexes.size > maxFailedIndexes)
@@ -246,7 +246,7 @@ function matchingRule(job: Job, pod: Pod): { readonly action: string; readonly d
   return undefined;
 }
 
-function decideByFailurePolicy(job: Job, count: Count): Ending | undefined {
+function decideByFailurePolicy(job: Job, count: Count): JobOutcome | undefined {
   for (const pod of count.newFailed) {
     const match = matchingRule(job, pod);
     if (match?.action === 'FailJob')

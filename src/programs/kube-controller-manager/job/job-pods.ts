@@ -4,7 +4,7 @@ import type { Pod, PodTemplateSpec } from '../../../api/generated/core-v1.ts';
 import { isNotFound } from '../../../client/api-error.ts';
 import type { ApiClient, WorkQueue } from '../../../client/contract.ts';
 import type { Task } from '../../../kernel/task.ts';
-import { slowStart, together } from '../shared/batch.ts';
+import { slowStart, runConcurrently } from '../shared/batch.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import type { Expectations } from '../shared/expectations.ts';
 import { keyOf, ownerRef, refs } from '../shared/objects.ts';
@@ -110,7 +110,7 @@ export class JobPods {
   *removeAll(key: string, job: Job, list: readonly Pod[]): Task<readonly Error[]> {
     if (list.length === 0) return [];
     this.expectations.expectDeletions(key, list.map(keyOf));
-    return yield* together(
+    return yield* runConcurrently(
       this.context.host,
       'delete pod',
       list.map((pod) => this.remove(key, job, pod)),
@@ -119,7 +119,7 @@ export class JobPods {
 
   /** Deletes a finished Job's pods but keeps their finalizers until they are counted. Returns the errors. */
   *endAll(job: Job, list: readonly Pod[]): Task<readonly Error[]> {
-    return yield* together(
+    return yield* runConcurrently(
       this.context.host,
       'delete pod',
       list.map((pod) => this.end(job, pod)),

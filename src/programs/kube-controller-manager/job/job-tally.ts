@@ -8,10 +8,10 @@ import type { ApiClient } from '../../../client/contract.ts';
 import { RetryError } from '../../../client/controller.ts';
 import type { EventRecorder } from '../../../client/event-recorder.ts';
 import type { Task } from '../../../kernel/task.ts';
-import { together } from '../shared/batch.ts';
+import { runConcurrently } from '../shared/batch.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { refs } from '../shared/objects.ts';
-import { formatIndexes, isIndexed, type Count, type Ending } from './decide.ts';
+import { formatIndexes, isIndexed, type Count, type JobOutcome } from './decide.ts';
 import { named, type JobPods } from './job-pods.ts';
 
 export class JobTally {
@@ -38,7 +38,7 @@ export class JobTally {
       readonly ready: number;
       readonly terminating: number;
     },
-    ending: Ending | undefined,
+    ending: JobOutcome | undefined,
   ): Task<void> {
     let { conditions } = now;
     const indexed = isIndexed(job);
@@ -81,7 +81,7 @@ export class JobTally {
       };
       const { completionTime: _later, ...interimStatus } = noted;
       const updated = yield* this.write(job, interimStatus);
-      const errors = yield* together(
+      const errors = yield* runConcurrently(
         this.context.host,
         'count pod',
         leaving.map((pod) => this.pods.removeFinalizer(pod)),

@@ -13,7 +13,7 @@ import { discover, type Discovered } from '../shared/discovery.ts';
 import { refs } from '../shared/objects.ts';
 
 /** The objects of one kind that remain after a deletion pass. */
-interface Remains {
+interface RemainingObjects {
   readonly kind: string;
   readonly count: number;
   readonly finalizers: readonly string[];
@@ -46,7 +46,7 @@ export function startNamespaceController(context: ControllerContext): void {
     if (!(namespace.spec?.finalizers ?? []).includes('kubernetes')) return;
 
     const passedSeconds = (context.wallMs() - (parseTime(namespace.metadata.deletionTimestamp) ?? 0)) / 1000;
-    const remains: Remains[] = [];
+    const remains: RemainingObjects[] = [];
     const failures: string[] = [];
     // Delete pods first, and nothing else while one remains (KEP 5080), so that their configuration and network policies outlive them.
     for (const resource of podsFirst(yield* discover(client, true))) {
@@ -80,7 +80,7 @@ export function startNamespaceController(context: ControllerContext): void {
     }
   }
 
-  function* deleteAll(resource: Discovered, namespace: string, passedSeconds: number): Task<Remains | undefined> {
+  function* deleteAll(resource: Discovered, namespace: string, passedSeconds: number): Task<RemainingObjects | undefined> {
     const path = collectionPath(resource, namespace);
     if (resource.verbs.includes('deletecollection')) {
       const before = yield* list(resource, namespace);
@@ -118,7 +118,7 @@ export function startNamespaceController(context: ControllerContext): void {
     return yield* client.list<ApiObject>(resource, namespace);
   }
 
-  function* writeConditions(namespace: Namespace, remains: readonly Remains[], failures: readonly string[]): Task<Namespace> {
+  function* writeConditions(namespace: Namespace, remains: readonly RemainingObjects[], failures: readonly string[]): Task<Namespace> {
     const now = context.now();
     const held = remains.filter(({ finalizers }) => finalizers.length > 0);
     const counts = new Map<string, number>();

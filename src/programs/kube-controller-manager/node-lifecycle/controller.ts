@@ -79,7 +79,7 @@ export function startNodeLifecycleController(context: ControllerContext): void {
       }
       yield* monitorOne(node);
     }
-    if (!(yield* eviction.judge(all))) return;
+    if (!(yield* eviction.updateZones(all))) return;
     // The full disruption is over: give every node a new grace period.
     for (const [name, data] of health) health.set(name, { ...data, probeMs: context.nowMs(), readyTransitionMs: context.nowMs() });
   }

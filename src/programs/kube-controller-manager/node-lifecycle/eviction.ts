@@ -35,14 +35,14 @@ export class NodeEviction {
   private readonly nodes: RunningInformer<Node>;
   private readonly limits: EvictionLimits;
   private readonly zones = new Map<string, Zone>();
-  private readonly bell: Mailbox<string>;
+  private readonly wakeup: Mailbox<string>;
 
   constructor(context: ControllerContext, client: ApiClient, nodes: RunningInformer<Node>, limits: EvictionLimits) {
     this.context = context;
     this.client = client;
     this.nodes = nodes;
     this.limits = limits;
-    this.bell = context.host.tasks.mailbox<string>();
+    this.wakeup = context.host.tasks.mailbox<string>();
   }
 
   /** A node is seen for the first time: its zone exists. */
@@ -75,12 +75,12 @@ export class NodeEviction {
     if (has(other)) yield* attempt(this.swap(name, wanted, other));
     else if (!has(wanted) && !zone.waiting.includes(name)) {
       zone.waiting.push(name);
-      this.bell.put(name);
+      this.wakeup.put(name);
     }
   }
 
   /** Updates each zone's state. Returns true when a full disruption of all zones ends. */
-  *judge(all: readonly Node[]): Task<boolean> {
+  *updateZones(all: readonly Node[]): Task<boolean> {
     const { zones, limits } = this;
     const byZone = new Map<string, string[]>();
     for (const node of all) {
@@ -114,7 +114,7 @@ export class NodeEviction {
   *run(): Task<void> {
     const { context, zones } = this;
     for (;;) {
-      yield* this.bell.take();
+      yield* this.wakeup.take();
       while ([...zones.values()].some(({ waiting }) => waiting.length > 0)) {
         yield* context.host.clock.sleep(taintIntervalMs);
         for (const zone of zones.values()) {

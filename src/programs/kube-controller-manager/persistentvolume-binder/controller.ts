@@ -6,7 +6,7 @@ import {
   bindCompleted,
   boundByController,
   findVolume,
-  isKeptFor,
+  isReservedFor,
   mismatchOf,
   noProvisioner,
   selectedNode,
@@ -57,7 +57,7 @@ export function startPersistentVolumeBinder(context: ControllerContext): void {
   context.start({ name, queue, workers: 1, watches: [claims, volumes, classes, pods], reconcile: (key) => binder.reconcile(key) });
 }
 
-interface Known {
+interface BinderInformers {
   readonly claims: RunningInformer<PersistentVolumeClaim>;
   readonly volumes: RunningInformer<PersistentVolume>;
   readonly classes: RunningInformer<StorageClass>;
@@ -68,9 +68,9 @@ class Binder {
   private readonly context: ControllerContext;
   private readonly client: ApiClient;
   private readonly recorder: EventRecorder;
-  private readonly known: Known;
+  private readonly known: BinderInformers;
 
-  constructor(context: ControllerContext, client: ApiClient, recorder: EventRecorder, known: Known) {
+  constructor(context: ControllerContext, client: ApiClient, recorder: EventRecorder, known: BinderInformers) {
     this.context = context;
     this.client = client;
     this.recorder = recorder;
@@ -106,37 +106,37 @@ class Binder {
     let latest = claim;
     if (volumeName !== '')
       this.context.decided(name, key, 'wait', { says: 'message', message: `volume ${volumeName} is not there or not free` });
-    else if (waits && claim.metadata.annotations?.[selectedNode] === undefined) this.tell(claim, 'Normal', ...this.awaited(claim));
+    else if (waits && claim.metadata.annotations?.[selectedNode] === undefined) this.recordEvent(claim, 'Normal', ...this.awaited(claim));
     else if (storageClassName === '')
-      this.tell(claim, 'Normal', 'FailedBinding', 'no persistent volumes available for this claim and no storage class is set');
+      this.recordEvent(claim, 'Normal', 'FailedBinding', 'no persistent volumes available for this claim and no storage class is set');
     else if (storageClass === undefined)
-      this.tell(claim, 'Warning', 'ProvisioningFailed', `storageclass.storage.k8s.io "${storageClassName}" not found`);
+      this.recordEvent(claim, 'Warning', 'ProvisioningFailed', `storageclass.storage.k8s.io "${storageClassName}" not found`);
     else if (storageClass.provisioner !== noProvisioner)
       latest = yield* this.callProvisioner(claim, migratedDrivers.get(storageClass.provisioner) ?? storageClass.provisioner);
     if (latest.status?.phase !== 'Pending') yield* this.writeClaimStatus(latest, { phase: 'Pending' });
   }
 
-  private tell(claim: PersistentVolumeClaim, type: 'Normal' | 'Warning', reason: string, message: string): void {
+  private recordEvent(claim: PersistentVolumeClaim, type: 'Normal' | 'Warning', reason: string, message: string): void {
     this.recorder.event(claimNamed(claim), type, reason, message);
   }
 
   private *lose(claim: PersistentVolumeClaim): Task<void> {
     if (claim.status?.phase === 'Lost') return;
-    this.tell(claim, 'Warning', 'ClaimLost', 'Bound claim has lost reference to PersistentVolume. Data on the volume is lost!');
+    this.recordEvent(claim, 'Warning', 'ClaimLost', 'Bound claim has lost reference to PersistentVolume. Data on the volume is lost!');
     yield* this.writeClaimStatus(claim, { phase: 'Lost' });
   }
 
   /** The volume that a claim asks for by name, if it may have it. */
   private namedVolume(claim: PersistentVolumeClaim, volumeName: string): PersistentVolume | undefined {
     const volume = this.known.volumes.get(volumeName);
-    if (volume === undefined || isKeptFor(volume, claim)) return volume;
+    if (volume === undefined || isReservedFor(volume, claim)) return volume;
     if (volume.spec.claimRef !== undefined) {
-      this.tell(claim, 'Warning', 'FailedBinding', `volume "${volumeName}" already bound to a different claim.`);
+      this.recordEvent(claim, 'Warning', 'FailedBinding', `volume "${volumeName}" already bound to a different claim.`);
       return undefined;
     }
     const mismatch = mismatchOf(volume, claim);
     if (mismatch === undefined) return volume;
-    this.tell(claim, 'Warning', 'VolumeMismatch', `Cannot bind to requested volume "${volumeName}": ${mismatch}`);
+    this.recordEvent(claim, 'Warning', 'VolumeMismatch', `Cannot bind to requested volume "${volumeName}": ${mismatch}`);
     return undefined;
   }
 
@@ -166,7 +166,7 @@ class Binder {
         claimNamed({ ...claim, metadata: { ...claim.metadata, annotations: { ...claim.metadata.annotations, ...called } } }),
       );
     }
-    this.tell(
+    this.recordEvent(
       latest,
       'Normal',
       'ExternalProvisioning',
@@ -256,10 +256,10 @@ class Binder {
   private *claimOf(volume: PersistentVolume): Task<PersistentVolumeClaim | undefined> {
     const { namespace = '', name: claimName = '' } = volume.spec.claimRef ?? {};
     const cached = this.known.claims.get(`${namespace}/${claimName}`);
-    if (cached !== undefined && isKeptFor(volume, cached)) return cached;
+    if (cached !== undefined && isReservedFor(volume, cached)) return cached;
     try {
       const fresh = yield* this.client.get<PersistentVolumeClaim>(refs.claims, namespace, claimName);
-      return isKeptFor(volume, fresh) ? fresh : undefined;
+      return isReservedFor(volume, fresh) ? fresh : undefined;
     } catch (error) {
       if (isNotFound(error)) return undefined;
       throw error;

@@ -77,7 +77,7 @@ class Draft {
     this.status = { ...this.status, ...change };
   }
 
-  say(type: 'AbleToScale' | 'ScalingActive' | 'ScalingLimited', holds: boolean, reason: string, message: string): void {
+  setCondition(type: 'AbleToScale' | 'ScalingActive' | 'ScalingLimited', holds: boolean, reason: string, message: string): void {
     this.set({ conditions: setCondition(this.status.conditions, { type, status: holds ? 'True' : 'False', reason, message }, this.now) });
   }
 }
@@ -130,10 +130,15 @@ class PodAutoscaler {
       scale = yield* this.client.subresource<Scale>('GET', ref, namespace, scaleTargetRef.name, 'scale');
     } catch (error) {
       const message = this.warn(scaler, 'FailedGetScale', refusalText(error));
-      draft.say('AbleToScale', false, 'FailedGetScale', `the HPA controller was unable to get the target's current scale: ${message}`);
+      draft.setCondition(
+        'AbleToScale',
+        false,
+        'FailedGetScale',
+        `the HPA controller was unable to get the target's current scale: ${message}`,
+      );
       return message;
     }
-    draft.say('AbleToScale', true, 'SucceededGetScale', "the HPA controller was able to get the target's current scale");
+    draft.setCondition('AbleToScale', true, 'SucceededGetScale', "the HPA controller was able to get the target's current scale");
     const current = scale.spec?.replicas ?? 0;
     const key = keyOf(scaler);
     let history = this.histories.get(key);
@@ -150,7 +155,7 @@ class PodAutoscaler {
     let why = '';
     let currentMetrics: readonly MetricStatus[] = [];
     if (current === 0)
-      draft.say('ScalingActive', false, 'ScalingDisabled', 'scaling is disabled since the replica count of the target is zero');
+      draft.setCondition('ScalingActive', false, 'ScalingDisabled', 'scaling is disabled since the replica count of the target is zero');
     else if (current > maxReplicas) [desired, why] = [maxReplicas, 'Current number of replicas above Spec.MaxReplicas'];
     else if (current < minReplicas) [desired, why] = [minReplicas, 'Current number of replicas below Spec.MinReplicas'];
     else {
@@ -161,9 +166,9 @@ class PodAutoscaler {
         return this.warn(scaler, 'FailedComputeMetricsReplicas', asked.problem);
       }
       why = asked.replicas > current ? `${asked.called} above target` : 'All metrics below target';
-      const { replicas, able, limited, isLimited } = history.limit(scaler.spec, current, asked.replicas, nowMs);
-      draft.say('AbleToScale', true, ...able);
-      draft.say('ScalingLimited', isLimited, ...limited);
+      const { replicas, ableToScale, limited, isLimited } = history.limit(scaler.spec, current, asked.replicas, nowMs);
+      draft.setCondition('AbleToScale', true, ...ableToScale);
+      draft.setCondition('ScalingLimited', isLimited, ...limited);
       desired = replicas;
     }
     if (desired !== current) {
@@ -171,12 +176,17 @@ class PodAutoscaler {
         yield* this.client.subresource('PUT', ref, namespace, scaleTargetRef.name, 'scale', { ...scale, spec: { replicas: desired } });
       } catch (error) {
         const message = refusalText(error);
-        draft.say('AbleToScale', false, 'FailedUpdateScale', `the HPA controller was unable to update the target scale: ${message}`);
+        draft.setCondition(
+          'AbleToScale',
+          false,
+          'FailedUpdateScale',
+          `the HPA controller was unable to update the target scale: ${message}`,
+        );
         draft.set({ currentReplicas: current });
         return this.warn(scaler, 'FailedRescale', `New size: ${desired}; reason: ${why}; error: ${message}`);
       }
       const message = `New size: ${desired}; reason: ${why}`;
-      draft.say('AbleToScale', true, 'SucceededRescale', `the HPA controller was able to update the target scale to ${desired}`);
+      draft.setCondition('AbleToScale', true, 'SucceededRescale', `the HPA controller was able to update the target scale to ${desired}`);
       draft.set({ lastScaleTime: this.context.now() });
       this.recorder.event(named(scaler), 'Normal', 'SuccessfulRescale', message);
       this.context.decided(name, key, 'scale', { says: 'message', message });
@@ -196,7 +206,7 @@ class PodAutoscaler {
     { readonly statuses: readonly MetricStatus[] } & ({ readonly replicas: number; readonly called: string } | { readonly problem: string })
   > {
     const refuse = (reason: string, message: string): { readonly statuses: readonly MetricStatus[]; readonly problem: string } => {
-      draft.say('ScalingActive', false, reason, message);
+      draft.setCondition('ScalingActive', false, reason, message);
       return { statuses: [], problem: message };
     };
     const text = scale.status?.selector ?? '';
@@ -230,14 +240,19 @@ class PodAutoscaler {
     const [first] = failed;
     // While some metrics fail, scaling up is allowed but scaling down is not.
     if (first !== undefined && (most === undefined || most.replicas < current)) {
-      draft.say('ScalingActive', false, first.reason, `the HPA was unable to compute the replica count: ${first.message}`);
+      draft.setCondition('ScalingActive', false, first.reason, `the HPA was unable to compute the replica count: ${first.message}`);
       return {
         statuses,
         problem: `invalid metrics (${failed.length} invalid out of ${scaler.spec.metrics?.length ?? 0}), first error is: ${first.what}: ${first.message}`,
       };
     }
     const { replicas, called } = most ?? { replicas: current, called: '' };
-    draft.say('ScalingActive', true, 'ValidMetricFound', `the HPA was able to successfully calculate a replica count from ${called}`);
+    draft.setCondition(
+      'ScalingActive',
+      true,
+      'ValidMetricFound',
+      `the HPA was able to successfully calculate a replica count from ${called}`,
+    );
     return { statuses, replicas, called };
   }
 
@@ -250,7 +265,7 @@ class PodAutoscaler {
   ): Task<Measured> {
     const { flags } = this.context;
     const source = metric.resource ?? metric.containerResource;
-    if (source === undefined) return unserved(metric);
+    if (source === undefined) return missingAdapterError(metric);
     const container = metric.containerResource?.container ?? '';
     const refuse = (why: string): Measured => ({
       reason: container === '' ? 'FailedGetResourceMetric' : 'FailedGetContainerResourceMetric',
@@ -332,7 +347,7 @@ const targetOf = ({
   averageValue === undefined ? { utilization: averageUtilization } : { average: milliValue(averageValue) };
 
 /** Custom and external metrics need an adapter, and none is simulated. Returns the error of a cluster without one. */
-function unserved({ type, pods, object, external }: MetricSpec): Measured {
+function missingAdapterError({ type, pods, object, external }: MetricSpec): Measured {
   const api = external === undefined ? 'custom' : 'external';
   const missing = `unable to fetch metrics from ${api} metrics API: no ${api} metrics API (${api}.metrics.k8s.io) registered`;
   if (external !== undefined)

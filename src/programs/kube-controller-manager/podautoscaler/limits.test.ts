@@ -20,10 +20,10 @@ function follow(from: number, proposals: readonly number[], given = spec()): rea
   let current = from;
   return proposals.map((wanted, at) => {
     const nowMs = (at + 1) * 15_000;
-    const { replicas, able, limited, isLimited } = history.limit(given, current, wanted, nowMs);
+    const { replicas, ableToScale, limited, isLimited } = history.limit(given, current, wanted, nowMs);
     if (replicas !== current) history.note(current, replicas, nowMs);
     current = replicas;
-    return `${replicas} ${able[0]} ${limited[0]} ${isLimited}`;
+    return `${replicas} ${ableToScale[0]} ${limited[0]} ${isLimited}`;
   });
 }
 

@@ -2,14 +2,14 @@
 import type { HorizontalPodAutoscalerSpec, HPAScalingRules } from '../../../api/generated/autoscaling-v2.ts';
 
 /** A condition's reason and message. */
-type Words = readonly [reason: string, message: string];
+type ReasonAndMessage = readonly [reason: string, message: string];
 
 export interface Limited {
   readonly replicas: number;
   /** For the AbleToScale condition, which is true. */
-  readonly able: Words;
+  readonly ableToScale: ReasonAndMessage;
   /** For the ScalingLimited condition. */
-  readonly limited: Words;
+  readonly limited: ReasonAndMessage;
   readonly isLimited: boolean;
 }
 
@@ -18,17 +18,17 @@ interface Change {
   readonly by: number;
 }
 
-const ready: Words = ['ReadyForNewScale', 'recommended size matches current size'];
-const within: Words = ['DesiredWithinRange', 'the desired count is within the acceptable range'];
-const tooMany: Words = ['TooManyReplicas', 'the desired replica count is more than the maximum replica count'];
-const tooFew: Words = ['TooFewReplicas', 'the desired replica count is less than the minimum replica count'];
-const tooFast: Words = ['ScaleUpLimit', 'the desired replica count is increasing faster than the maximum scale rate'];
-const tooFastDown: Words = ['ScaleDownLimit', 'the desired replica count is decreasing faster than the maximum scale rate'];
-const heldDown: Words = [
+const ready: ReasonAndMessage = ['ReadyForNewScale', 'recommended size matches current size'];
+const within: ReasonAndMessage = ['DesiredWithinRange', 'the desired count is within the acceptable range'];
+const tooMany: ReasonAndMessage = ['TooManyReplicas', 'the desired replica count is more than the maximum replica count'];
+const tooFew: ReasonAndMessage = ['TooFewReplicas', 'the desired replica count is less than the minimum replica count'];
+const tooFast: ReasonAndMessage = ['ScaleUpLimit', 'the desired replica count is increasing faster than the maximum scale rate'];
+const tooFastDown: ReasonAndMessage = ['ScaleDownLimit', 'the desired replica count is decreasing faster than the maximum scale rate'];
+const scaleDownStabilized: ReasonAndMessage = [
   'ScaleDownStabilized',
   'recent recommendations were higher than current one, applying the highest recent recommendation',
 ];
-const heldUp: Words = [
+const scaleUpStabilized: ReasonAndMessage = [
   'ScaleUpStabilized',
   'recent recommendations were lower than current one, applying the lowest recent recommendation',
 ];
@@ -48,7 +48,7 @@ export class ScalingHistory {
 
   limit({ behavior, minReplicas = 1, maxReplicas }: HorizontalPodAutoscalerSpec, current: number, wanted: number, nowMs: number): Limited {
     const { scaleUp, scaleDown } = behavior ?? {};
-    const steady = this.stabilize(
+    const stabilized = this.stabilize(
       current,
       wanted,
       (scaleUp?.stabilizationWindowSeconds ?? 0) * 1000,
@@ -58,20 +58,25 @@ export class ScalingHistory {
     );
     const fastest = behavior === undefined ? Math.max(2 * current, 4) : Math.max(current, this.rateLimit(current, scaleUp ?? {}, 1, nowMs));
     const slowest = behavior === undefined ? 0 : Math.min(current, this.rateLimit(current, scaleDown ?? {}, -1, nowMs));
-    let able: Words;
-    if (steady === wanted) able = ready;
-    else if (wanted >= current) able = heldUp;
-    else able = heldDown;
-    const answer = (replicas: number, limited: Words): Limited => ({ replicas, able, limited, isLimited: replicas !== steady });
-    if (steady > current || behavior === undefined) {
+    let ableToScale: ReasonAndMessage;
+    if (stabilized === wanted) ableToScale = ready;
+    else if (wanted >= current) ableToScale = scaleUpStabilized;
+    else ableToScale = scaleDownStabilized;
+    const answer = (replicas: number, limited: ReasonAndMessage): Limited => ({
+      replicas,
+      ableToScale,
+      limited,
+      isLimited: replicas !== stabilized,
+    });
+    if (stabilized > current || behavior === undefined) {
       const most = Math.min(maxReplicas, fastest);
-      if (steady > most) return answer(most, maxReplicas > fastest ? tooFast : tooMany);
+      if (stabilized > most) return answer(most, maxReplicas > fastest ? tooFast : tooMany);
     }
-    if (steady < current || behavior === undefined) {
+    if (stabilized < current || behavior === undefined) {
       const least = Math.max(minReplicas, slowest);
-      if (steady < least) return answer(least, minReplicas < slowest ? tooFastDown : tooFew);
+      if (stabilized < least) return answer(least, minReplicas < slowest ? tooFastDown : tooFew);
     }
-    return answer(steady, within);
+    return answer(stabilized, within);
   }
 
   /** Records a scale change for the rate limits. */

@@ -31,12 +31,12 @@ export interface Question {
 }
 
 /** Average usage per pod in thousandths, and as a percentage of the request. */
-export interface Use {
+export interface AverageUsage {
   readonly average: number;
   readonly utilization?: number;
 }
 
-export type Proposal = Use & { readonly replicas: number };
+export type Proposal = AverageUsage & { readonly replicas: number };
 
 /** The proposal, or Kubernetes' error message. */
 export function proposeReplicas(question: Question): Proposal | string {
@@ -53,19 +53,19 @@ export function proposeReplicas(question: Question): Proposal | string {
   const withUnready = unready.length > 0 && ratio > 1;
   if (!withUnready && missing.length === 0) return isNear(ratio) ? stay : { ...known, replicas: Math.ceil(ratio * ready.size) };
   // Assume conservative values for pods without metrics: busy when scaling down, idle when scaling up.
-  const supposed = new Map(ready);
+  const assumedUsage = new Map(ready);
   for (const name of missing)
     if (ratio !== 1) {
-      if (ratio > 1) supposed.set(name, 0);
+      if (ratio > 1) assumedUsage.set(name, 0);
       else if ('utilization' in target)
-        supposed.set(name, Math.trunc(((requests?.get(name) ?? 0) * Math.max(100, target.utilization)) / 100));
-      else supposed.set(name, target.average);
+        assumedUsage.set(name, Math.trunc(((requests?.get(name) ?? 0) * Math.max(100, target.utilization)) / 100));
+      else assumedUsage.set(name, target.average);
     }
-  if (withUnready) for (const name of unready) supposed.set(name, 0);
-  const again = measure(supposed, requests, target);
+  if (withUnready) for (const name of unready) assumedUsage.set(name, 0);
+  const again = measure(assumedUsage, requests, target);
   if (typeof again === 'string') return again;
   if (isNear(again.ratio) || (ratio < 1 && again.ratio > 1) || (ratio > 1 && again.ratio < 1)) return stay;
-  const replicas = Math.ceil(again.ratio * supposed.size);
+  const replicas = Math.ceil(again.ratio * assumedUsage.size);
   return (again.ratio < 1 && replicas > currentReplicas) || (again.ratio > 1 && replicas < currentReplicas) ? stay : { ...known, replicas };
 }
 
@@ -86,14 +86,14 @@ function groupPods(question: Question): Groups {
     if (deletionTimestamp !== undefined || pod.status?.phase === 'Failed') continue;
     if (pod.status?.phase === 'Pending') unready.push(name);
     else if (metric === undefined) missing.push(name);
-    else if (question.resource === 'cpu' && !saysMuch(pod, metric, question)) unready.push(name);
+    else if (question.resource === 'cpu' && !isCpuSampleUsable(pod, metric, question)) unready.push(name);
     else ready.set(name, metric.value);
   }
   return { ready, unready, missing };
 }
 
 /** The cpu that a pod uses while it starts is not its load. */
-function saysMuch(pod: Pod, metric: PodMetric, { wallMs, initializationMs, readinessDelayMs }: Question): boolean {
+function isCpuSampleUsable(pod: Pod, metric: PodMetric, { wallMs, initializationMs, readinessDelayMs }: Question): boolean {
   const condition = findCondition(pod.status?.conditions, 'Ready');
   const startedMs = parseTime(pod.status?.startTime);
   if (condition === undefined || startedMs === undefined) return false;
@@ -128,7 +128,7 @@ function measure(
   uses: ReadonlyMap<string, number>,
   requests: ReadonlyMap<string, number> | undefined,
   target: Question['target'],
-): (Use & { readonly ratio: number }) | string {
+): (AverageUsage & { readonly ratio: number }) | string {
   let used = 0;
   let requested = 0;
   let counted = 0;

@@ -7,7 +7,7 @@ import { isConflict, isNamespaceTerminating, isNotFound } from '../../../client/
 import { RetryError } from '../../../client/controller.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { claimObjects, formerAndFutureOwners } from '../shared/adopt.ts';
-import { slowStart, together } from '../shared/batch.ts';
+import { slowStart, runConcurrently } from '../shared/batch.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { Expectations } from '../shared/expectations.ts';
 import { controllerOf, keyOf, ownerFinder, ownerRef, refs } from '../shared/objects.ts';
@@ -15,7 +15,7 @@ import { PodControl } from '../shared/pod-control.ts';
 import { availableInMs, isReady, isTerminating } from '../shared/pods.ts';
 import { computeStatus, decideReplicas, sameStatus, type StatusInput } from './decide.ts';
 
-interface Flavour {
+interface ReplicatedKind {
   readonly kind: 'ReplicaSet' | 'ReplicationController';
   readonly apiVersion: string;
   readonly ref: typeof refs.replicaSets | typeof refs.replicationControllers;
@@ -24,7 +24,7 @@ interface Flavour {
   readonly account: string;
 }
 
-const replicaSet: Flavour = {
+const replicaSet: ReplicatedKind = {
   kind: 'ReplicaSet',
   apiVersion: 'apps/v1',
   ref: refs.replicaSets,
@@ -32,7 +32,7 @@ const replicaSet: Flavour = {
   queue: 'replicaset',
   account: 'replicaset-controller',
 };
-const replicationController: Flavour = {
+const replicationController: ReplicatedKind = {
   kind: 'ReplicationController',
   apiVersion: 'v1',
   ref: refs.replicationControllers,
@@ -49,7 +49,7 @@ export function startReplicationController(context: ControllerContext): void {
   start(context, replicationController);
 }
 
-function start(context: ControllerContext, flavour: Flavour): void {
+function start(context: ControllerContext, flavour: ReplicatedKind): void {
   const { host } = context;
   const client = context.client(flavour.account);
   const control = new PodControl(client, context.recorder(flavour.account, client));
@@ -170,7 +170,7 @@ function start(context: ControllerContext, flavour: Flavour): void {
         if (!isNotFound(error)) throw error;
       }
     }
-    const errors = yield* together(host, 'delete pod', difference.pods.map(remove));
+    const errors = yield* runConcurrently(host, 'delete pod', difference.pods.map(remove));
     return errors[0] === undefined ? undefined : { reason: 'FailedDelete', error: errors[0] };
   }
 

@@ -23,8 +23,11 @@ export function decideReplicas(wanted: number, pods: readonly Pod[], related: re
   if (count === active.length) return { kind: 'delete', pods: active };
   const perNode = new Map<string, number>();
   for (const pod of related) if (isActive(pod)) perNode.set(pod.spec.nodeName ?? '', (perNode.get(pod.spec.nodeName ?? '') ?? 0) + 1);
-  const crowding = (pod: Pod): number => perNode.get(pod.spec.nodeName ?? '') ?? 0;
-  return { kind: 'delete', pods: [...active].sort((left, right) => compareForDeletion(left, right, crowding, wallMs)).slice(0, count) };
+  const podsOnSameNode = (pod: Pod): number => perNode.get(pod.spec.nodeName ?? '') ?? 0;
+  return {
+    kind: 'delete',
+    pods: [...active].sort((left, right) => compareForDeletion(left, right, podsOnSameNode, wallMs)).slice(0, count),
+  };
 }
 
 export interface StatusInput {

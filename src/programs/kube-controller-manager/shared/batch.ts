@@ -5,7 +5,7 @@ import { NetworkError } from '../../../kernel/network/network-error.ts';
 import { ApiError } from '../../../client/api-error.ts';
 
 /** Runs all of them side by side; returns the errors of those that failed. */
-export function* together(host: Host, name: string, tasks: readonly Task<void>[]): Task<readonly Error[]> {
+export function* runConcurrently(host: Host, name: string, tasks: readonly Task<void>[]): Task<readonly Error[]> {
   const errors: Error[] = [];
   const handles = tasks.map((task) => host.tasks.spawn(name, guarded(task, errors)));
   for (const handle of handles) yield* handle.join();
@@ -31,7 +31,7 @@ export function* slowStart(
   let done = 0;
   for (let size = 1; done < count; size *= 2) {
     const batch = Math.min(size, count - done);
-    const errors = yield* together(
+    const errors = yield* runConcurrently(
       host,
       name,
       Array.from({ length: batch }, (_, index) => make(done + index)),

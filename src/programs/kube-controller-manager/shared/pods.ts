@@ -36,7 +36,7 @@ export function availableInMs(pod: Pod, minReadySeconds: number, wallMs: number)
 }
 
 /** The order in which surplus pods are deleted: the least useful first. */
-export function compareForDeletion(left: Pod, right: Pod, crowding: (pod: Pod) => number, wallMs: number): number {
+export function compareForDeletion(left: Pod, right: Pod, podsOnSameNode: (pod: Pod) => number, wallMs: number): number {
   const unassigned = (pod: Pod): number => ((pod.spec.nodeName ?? '') === '' ? 0 : 1);
   const phase = (pod: Pod): number =>
     ({ Pending: 0, Unknown: 1, Running: 2, Succeeded: 0, Failed: 0 })[pod.status?.phase ?? 'Pending'] ?? 0;
@@ -48,8 +48,8 @@ export function compareForDeletion(left: Pod, right: Pod, crowding: (pod: Pod) =
     const difference = rank(left) - rank(right);
     if (difference !== 0) return difference;
   }
-  const crowd = crowding(right) - crowding(left);
-  if (crowd !== 0) return crowd;
+  const byPodsOnNode = podsOnSameNode(right) - podsOnSameNode(left);
+  if (byPodsOnNode !== 0) return byPodsOnNode;
   if (isReady(left) && isReady(right)) {
     const age = logarithmicAge(readySince(left), wallMs) - logarithmicAge(readySince(right), wallMs);
     if (age !== 0) return age;

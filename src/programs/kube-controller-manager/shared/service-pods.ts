@@ -30,7 +30,7 @@ export function addressOf(pod: Pod, family: string): string | undefined {
 }
 
 /** Pods that may be an endpoint: not finished, with an address. */
-export function mayServe(pod: Pod): boolean {
+export function canBeEndpoint(pod: Pod): boolean {
   return !isTerminal(pod) && (pod.status?.podIP ?? '') !== '';
 }
 
@@ -45,13 +45,13 @@ export function watchPods(pods: Informer<Pod>, services: Informer<Service>, queu
     const labels =
       old.metadata.labels !== object.metadata.labels &&
       canonicalText(old.metadata.labels ?? {}) !== canonicalText(object.metadata.labels ?? {});
-    if (!labels && !showsDifferently(old, object)) return;
+    if (!labels && !changesEndpoint(old, object)) return;
     wake(object);
     if (labels) wake(old);
   });
 }
 
-function showsDifferently(old: Pod, pod: Pod): boolean {
+function changesEndpoint(old: Pod, pod: Pod): boolean {
   return (
     isReady(old) !== isReady(pod) ||
     isTerminating(old) !== isTerminating(pod) ||

@@ -11,7 +11,7 @@ import type { HttpRequest, HttpResponse } from '../../../wire/http.ts';
 import { serveHttp, type StreamReply } from '../../../wire/http-server.ts';
 import { anything, kinds, groups, clusterScoped } from './fake-kinds.ts';
 
-export type Loose = any;
+export type AnyObject = any;
 
 export interface FakeRequest {
   readonly atMs: number;
@@ -27,9 +27,9 @@ export class FakeCluster {
   readonly requests: FakeRequest[] = [];
   readonly events: TraceEvent[] = [];
   /** The recorded Events, as `Reason: message`. */
-  readonly told: string[] = [];
-  private readonly store = new Map<string, Loose>();
-  private readonly watchers = new Set<{ resource: string; namespace: string; box: Mailbox<Loose> }>();
+  readonly recordedEvents: string[] = [];
+  private readonly store = new Map<string, AnyObject>();
+  private readonly watchers = new Set<{ resource: string; namespace: string; box: Mailbox<AnyObject> }>();
   private version = 100;
   private serial = 0;
   private host: Host | undefined;
@@ -96,11 +96,11 @@ export class FakeCluster {
       );
   }
 
-  get(resource: string, key: string): Loose {
+  get(resource: string, key: string): AnyObject {
     return this.store.get(`${resource}/${key}`);
   }
 
-  list(resource: string, namespace = ''): Loose[] {
+  list(resource: string, namespace = ''): AnyObject[] {
     return [...this.store]
       .filter(([key]) => key.startsWith(`${resource}/${namespace === '' ? '' : `${namespace}/`}`))
       .map(([, object]) => object);
@@ -114,7 +114,7 @@ export class FakeCluster {
   }
 
   /** As a person would with kubectl. */
-  put(resource: string, object: Loose): Loose {
+  put(resource: string, object: AnyObject): AnyObject {
     const namespace = clusterScoped.has(resource) ? '' : (object.metadata.namespace ?? 'default');
     const key = this.key(resource, namespace, object.metadata.name);
     const old = this.store.get(key);
@@ -139,7 +139,7 @@ export class FakeCluster {
     return formatTime(this.world.epochMs + this.world.nowMs);
   }
 
-  private write(resource: string, key: string, object: Loose, old: Loose, bump: boolean): Loose {
+  private write(resource: string, key: string, object: AnyObject, old: AnyObject, bump: boolean): AnyObject {
     const group = Object.entries(groups).find(([, list]) => list.includes(resource))?.[0] ?? '';
     const generation =
       old === undefined ? 1 : (old.metadata.generation ?? 1) + (bump && JSON.stringify(old.spec) !== JSON.stringify(object.spec) ? 1 : 0);
@@ -163,16 +163,16 @@ export class FakeCluster {
       resource !== 'namespaces'
     ) {
       this.store.delete(key);
-      this.tell(resource, 'DELETED', next);
+      this.notifyWatchers(resource, 'DELETED', next);
       return next;
     }
     this.store.set(key, next);
-    this.tell(resource, old === undefined ? 'ADDED' : 'MODIFIED', next);
+    this.notifyWatchers(resource, old === undefined ? 'ADDED' : 'MODIFIED', next);
     if (resource === 'pods') this.kubelet(key, next);
     return next;
   }
 
-  private tell(resource: string, type: string, object: Loose): void {
+  private notifyWatchers(resource: string, type: string, object: AnyObject): void {
     for (const watcher of this.watchers)
       if (watcher.resource === resource && (watcher.namespace === '' || watcher.namespace === object.metadata.namespace))
         watcher.box.put({ type, object });
@@ -192,7 +192,7 @@ export class FakeCluster {
       old.status?.phase !== 'Failed';
     if (finalizers.size === 0 && !graceful && resource !== 'namespaces') {
       this.store.delete(key);
-      this.tell(resource, 'DELETED', old);
+      this.notifyWatchers(resource, 'DELETED', old);
       return 200;
     }
     if (old.metadata.deletionTimestamp !== undefined) return 200;
@@ -214,7 +214,7 @@ export class FakeCluster {
 
   // ---------------------------------------------------------------- kubelets
 
-  private kubelet(key: string, pod: Loose): void {
+  private kubelet(key: string, pod: AnyObject): void {
     const host = this.host;
     if (host === undefined || pod.spec.nodeName === undefined || this.silent.has(pod.spec.nodeName)) return;
     if (pod.metadata.deletionTimestamp !== undefined) {
@@ -243,7 +243,7 @@ export class FakeCluster {
     this.write('pods', key, { ...pod, metadata }, pod, false);
   }
 
-  setStatus(key: string, uid: string, status: Loose): void {
+  setStatus(key: string, uid: string, status: AnyObject): void {
     const pod = this.store.get(key);
     if (pod === undefined || pod.metadata.uid !== uid || (pod.metadata.deletionTimestamp !== undefined && status.phase !== 'Succeeded'))
       return;
@@ -268,7 +268,7 @@ export class FakeCluster {
 
   private answer(host: Host, request: HttpRequest, user: string): HttpResponse | StreamReply {
     const query = Object.fromEntries(request.query);
-    const body = request.body as Loose;
+    const body = request.body as AnyObject;
     const parts = request.path.split('/').filter((part) => part !== '');
     const note = (verb: string, resource: string, name: string, code: number): void =>
       void this.requests.push({ atMs: host.clock.nowMs(), user, verb, resource, name, code });
@@ -318,7 +318,7 @@ export class FakeCluster {
         DELETE: name === undefined ? 'deletecollection' : 'delete',
       }[request.method as string] ?? '';
     const done = (code: number, value: unknown): HttpResponse => {
-      note(verb, shown, name ?? (value as Loose)?.metadata?.name ?? '', code);
+      note(verb, shown, name ?? (value as AnyObject)?.metadata?.name ?? '', code);
       return reply(code, value);
     };
     const fail = (code: number, reason: string, message = reason): HttpResponse => {
@@ -342,7 +342,7 @@ export class FakeCluster {
       });
     if (verb === 'watch') {
       note(verb, shown, '', 200);
-      const watcher = { resource, namespace, box: host.tasks.mailbox<Loose>() };
+      const watcher = { resource, namespace, box: host.tasks.mailbox<AnyObject>() };
       this.watchers.add(watcher);
       return {
         response: { status: 200, headers: {} },
@@ -368,14 +368,14 @@ export class FakeCluster {
     if (subresource === 'finalize') {
       if (body.spec.finalizers.length === 0) {
         this.store.delete(key);
-        this.tell(resource, 'DELETED', old);
+        this.notifyWatchers(resource, 'DELETED', old);
       }
       return done(200, body);
     }
     if (verb === 'create') {
       const made = body.metadata.name || `${body.metadata.generateName}${(++this.serial).toString(36)}`;
       if (shown.startsWith('events')) {
-        this.told.push(`${body.reason}: ${body.message}`);
+        this.recordedEvents.push(`${body.reason}: ${body.message}`);
         return done(201, body);
       }
       const target = this.key(resource, namespace, made);
@@ -410,7 +410,7 @@ export class FakeCluster {
     if (verb === 'update') patched = body;
     else if (request.headers['content-type']?.includes('strategic') === true) patched = applyStrategicPatch(old, body, anything);
     else patched = applyMergePatch(old, body);
-    const wanted = patched as Loose;
+    const wanted = patched as AnyObject;
     if (wanted.metadata.resourceVersion !== undefined && wanted.metadata.resourceVersion !== old.metadata.resourceVersion)
       return fail(409, 'Conflict', `Operation cannot be fulfilled on ${resource} "${name}": the object has been modified`);
     const next =

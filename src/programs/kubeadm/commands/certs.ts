@@ -55,11 +55,11 @@ function entries(context: Context): readonly Entry[] {
 }
 
 const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
-const two = (n: number): string => String(n).padStart(2, '0');
+const twoDigits = (n: number): string => String(n).padStart(2, '0');
 
 function expires(ms: number): string {
   const { year, month, day, hour, minute } = civilTime(ms);
-  return `${months[month - 1] ?? ''} ${two(day)}, ${year} ${two(hour)}:${two(minute)} UTC`;
+  return `${months[month - 1] ?? ''} ${twoDigits(day)}, ${year} ${twoDigits(hour)}:${twoDigits(minute)} UTC`;
 }
 
 /** As duration.ShortHumanDuration: the largest unit only. */
@@ -133,13 +133,13 @@ export function* renew(context: Context): Task<ExitCode> {
     const what = described[name] ?? name;
     if (certificate === undefined) {
       if (wanted !== 'all') throw new Failure(`failed to renew certificate ${name}: unable to load it from this machine`);
-      context.say(`MISSING! ${what}`);
+      context.print(`MISSING! ${what}`);
       continue;
     }
     yield* replace(context, plan, signer, name, certificate);
-    context.say(`${what} renewed`);
+    context.print(`${what} renewed`);
   }
-  context.say(
+  context.print(
     '\nDone renewing certificates. You must restart the kube-apiserver, kube-controller-manager, kube-scheduler and etcd, so that they can use the new certificates.',
   );
   return 0;
@@ -168,6 +168,6 @@ function* replace(context: Context, plan: ClusterPlan, signer: Signer, name: str
 }
 
 export function* certificateKey(context: Context): Task<ExitCode> {
-  context.say(context.host.random.hex(64));
+  context.print(context.host.random.hex(64));
   return 0;
 }

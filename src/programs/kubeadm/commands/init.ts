@@ -85,20 +85,20 @@ export function* init(context: Context): Task<ExitCode> {
   const token = context.flags.get('token') ?? generateToken(context.host.random);
   if (!isToken(token)) throw new Failure(`bootstrapTokens.token: Invalid value: "${token}": the bootstrap token is invalid`);
   const plan = planOf(context);
-  context.say(`[init] Using Kubernetes version: ${plan.kubernetesVersion}`);
+  context.print(`[init] Using Kubernetes version: ${plan.kubernetesVersion}`);
   preflight(context, [...controlPlaneChecks, kubeletNotNewer(plan)]);
   yield* writeFiles(context, plan);
   yield* startKubelet(context, kubeletConfigurationText(plan), [controlPlaneTaint]);
-  context.say(
+  context.print(
     '[wait-control-plane] Waiting for the kubelet to boot up the control plane as static Pods from directory "/etc/kubernetes/manifests"',
   );
-  const founder = context.api(`${kubernetesFolder}/super-admin.conf`);
-  yield* waitForControlPlane(context, founder, context.flags.durationMs('timeout', 240_000));
-  context.say('[control-plane-check] kube-apiserver is healthy');
-  yield* createObjects(context, founder, [clusterAdmins]);
+  const superAdmin = context.api(`${kubernetesFolder}/super-admin.conf`);
+  yield* waitForControlPlane(context, superAdmin, context.flags.durationMs('timeout', 240_000));
+  context.print('[control-plane-check] kube-apiserver is healthy');
+  yield* createObjects(context, superAdmin, [clusterAdmins]);
   const api = context.api();
-  yield* shareCluster(context, plan, api, token);
-  tellNext(context, plan, token);
+  yield* publishClusterConfig(context, plan, api, token);
+  printNextSteps(context, plan, token);
   context.host.trace.emit<KubeadmEvent>({ type: 'kubeadm.done' });
   return 0;
 }
@@ -106,43 +106,43 @@ export function* init(context: Context): Task<ExitCode> {
 function* writeFiles(context: Context, plan: ClusterPlan): Task<void> {
   const { host, machine } = context;
   context.phase('certs');
-  context.say(`[certs] Using certificateDir folder "${pkiFolder}"`);
+  context.print(`[certs] Using certificateDir folder "${pkiFolder}"`);
   const wallMs = host.clock.wallMs();
   const authorities = Object.fromEntries(
     authoritySpecs.map((spec) => [spec.name, createAuthority(host.random, spec, wallMs)]),
   ) as unknown as Authorities;
-  for (const spec of authoritySpecs) context.say(`[certs] Generating "${spec.file}" certificate and key`);
+  for (const spec of authoritySpecs) context.print(`[certs] Generating "${spec.file}" certificate and key`);
   const signer: Signer = { random: host.random, wallMs, authorities };
   const serviceAccountKey = host.random.hex(32);
   yield* context.write({ ...sharedFiles(authorities, serviceAccountKey), ...machineCertificateFiles(signer, plan, machine) });
-  context.say(`[certs] Generating "sa" key (${publicKeyOf(serviceAccountKey).slice(0, 8)}) and public key`);
+  context.print(`[certs] Generating "sa" key (${publicKeyOf(serviceAccountKey).slice(0, 8)}) and public key`);
   context.phase('kubeconfig');
   const kubeconfigs: Record<string, string> = {};
   for (const spec of kubeconfigSpecs) kubeconfigs[`${kubernetesFolder}/${spec.file}`] = kubeconfigFor(signer, plan, machine, spec);
   for (const path of Object.keys(kubeconfigs))
-    context.say(`[kubeconfig] Writing "${path.slice(kubernetesFolder.length + 1)}" kubeconfig file`);
+    context.print(`[kubeconfig] Writing "${path.slice(kubernetesFolder.length + 1)}" kubeconfig file`);
   yield* context.write({ ...kubeconfigs, ...kubeletIdentityFiles(signer, plan, machine) });
   yield* host.disk.sync('/var/lib/kubelet');
   context.phase('control-plane');
-  context.say('[control-plane] Using manifest folder "/etc/kubernetes/manifests"');
-  for (const component of controlPlaneComponents) context.say(`[control-plane] Creating static Pod manifest for "${component}"`);
+  context.print('[control-plane] Using manifest folder "/etc/kubernetes/manifests"');
+  for (const component of controlPlaneComponents) context.print(`[control-plane] Creating static Pod manifest for "${component}"`);
   yield* context.write(manifestFiles(plan, machine, { initialCluster: [machine], state: 'new' }));
 }
 
-function* shareCluster(context: Context, plan: ClusterPlan, api: ReturnType<Context['api']>, token: string): Task<void> {
+function* publishClusterConfig(context: Context, plan: ClusterPlan, api: ReturnType<Context['api']>, token: string): Task<void> {
   context.phase('upload-config');
-  context.say('[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace');
+  context.print('[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace');
   const options = { plan, proxyMode: context.flags.get('proxy-mode') ?? '' };
   yield* createObjects(context, api, joinObjects(options));
   if (context.flags.bool('upload-certs'))
     yield* uploadCertificates(context, api, context.flags.get('certificate-key') ?? context.host.random.hex(64));
-  else context.say('[upload-certs] Skipping phase. Please see --upload-certs');
-  context.say(
+  else context.print('[upload-certs] Skipping phase. Please see --upload-certs');
+  context.print(
     `[mark-control-plane] Marking the node ${context.machine.name} as control-plane by adding the labels and the taints [${controlPlaneTaint}]`,
   );
   yield* markControlPlane(context, api, context.machine.name, true);
   context.phase('bootstrap-token');
-  context.say(`[bootstrap-token] Using token: ${token}`);
+  context.print(`[bootstrap-token] Using token: ${token}`);
   yield* createToken(
     context,
     api,
@@ -153,11 +153,11 @@ function* shareCluster(context: Context, plan: ClusterPlan, api: ReturnType<Cont
   yield* createObjects(context, api, [clusterInfo(plan, context.host.disk.readText(`${pkiFolder}/ca.crt`) ?? '')]);
   context.phase('addon');
   yield* createObjects(context, api, addonObjects(options));
-  context.say('[addons] Applied essential addon: CoreDNS\n[addons] Applied essential addon: kube-proxy');
+  context.print('[addons] Applied essential addon: CoreDNS\n[addons] Applied essential addon: kube-proxy');
 }
 
-function tellNext(context: Context, plan: ClusterPlan, token: string): void {
-  context.say(`
+function printNextSteps(context: Context, plan: ClusterPlan, token: string): void {
+  context.print(`
 Your Kubernetes control-plane has initialized successfully!
 
 To start using your cluster, you need a kubeconfig:

@@ -24,7 +24,7 @@ import { downloadCertificates } from '../shared-certificates.ts';
 import { loadSigner } from '../signer.ts';
 import { controlPlaneChecks } from './init.ts';
 
-const patienceMs = 240_000;
+const maxWaitMs = 240_000;
 const workerChecks = [
   portFree(10250),
   fileAvailable(kubeletKubeconfigPath),
@@ -42,7 +42,7 @@ export function* join(context: Context): Task<ExitCode> {
   preflight(context, onControlPlane ? [fileAvailable(kubeletKubeconfigPath), ...controlPlaneChecks] : workerChecks);
   const found = yield* discover(context, endpoint, token);
   const bootstrap = context.apiAt(found.server, { trust: [found.authority] }, token);
-  context.say('[preflight] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...');
+  context.print('[preflight] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...');
   const { plan, kubelet } = yield* readCluster(bootstrap);
   if (onControlPlane) yield* prepareControlPlane(context, plan, bootstrap);
   yield* context.write({
@@ -51,15 +51,15 @@ export function* join(context: Context): Task<ExitCode> {
   });
   yield* startKubelet(context, kubelet, onControlPlane ? [controlPlaneTaint] : []);
   if (onControlPlane && plan.externalEtcd === undefined) yield* joinEtcd(context, plan);
-  context.say('[kubelet-start] Waiting for the kubelet to perform the TLS Bootstrap');
-  yield* context.waitFor('error execution phase kubelet-start', patienceMs, function* () {
+  context.print('[kubelet-start] Waiting for the kubelet to perform the TLS Bootstrap');
+  yield* context.waitFor('error execution phase kubelet-start', maxWaitMs, function* () {
     if (!context.host.disk.exists(kubeletKubeconfigPath)) return undefined;
     const node = yield* context.api(kubeletKubeconfigPath).get(nodesRef, '', context.machine.name);
     return node;
   });
   context.host.disk.remove(bootstrapKubeconfigPath);
   if (onControlPlane) yield* markControlPlane(context, context.api(), context.machine.name, true);
-  context.say(onControlPlane ? masterWords : workerWords);
+  context.print(onControlPlane ? controlPlaneJoinedMessage : workerJoinedMessage);
   context.host.trace.emit<KubeadmEvent>({ type: 'kubeadm.done' });
   return 0;
 }
@@ -104,7 +104,7 @@ function* prepareControlPlane(context: Context, plan: ClusterPlan, bootstrap: Ap
     );
   const signer = loadSigner(context);
   context.phase('certs');
-  context.say(`[certs] Using certificateDir folder "${pkiFolder}"`);
+  context.print(`[certs] Using certificateDir folder "${pkiFolder}"`);
   yield* context.write(machineCertificateFiles(signer, plan, machine));
   context.phase('kubeconfig');
   const files: Record<string, string> = {};
@@ -112,7 +112,7 @@ function* prepareControlPlane(context: Context, plan: ClusterPlan, bootstrap: Ap
     if (spec.file !== 'super-admin.conf') files[`${kubernetesFolder}/${spec.file}`] = kubeconfigFor(signer, plan, machine, spec);
   context.phase('control-plane');
   for (const component of ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const) {
-    context.say(`[control-plane] Creating static Pod manifest for "${component}"`);
+    context.print(`[control-plane] Creating static Pod manifest for "${component}"`);
     files[manifestPath(component)] = manifestText(component, plan, machine, { initialCluster: [], state: 'existing' });
   }
   yield* context.write(files);
@@ -125,8 +125,8 @@ function* joinEtcd(context: Context, plan: ClusterPlan): Task<void> {
   const peerUrl = `https://${machine.address}:2380`;
   const endpoints = yield* etcdEndpoints(context);
   const etcd = new EtcdMembers(context.host, endpoints);
-  context.say('[etcd] Announcing new etcd member joining to the existing etcd cluster');
-  const members = yield* context.waitFor('error execution phase etcd-join: etcd member add', patienceMs, function* () {
+  context.print('[etcd] Announcing new etcd member joining to the existing etcd cluster');
+  const members = yield* context.waitFor('error execution phase etcd-join: etcd member add', maxWaitMs, function* () {
     const known = yield* etcd.list();
     return known.some((each) => each.peerUrls.includes(peerUrl)) ? known : yield* etcd.addLearner(peerUrl);
   });
@@ -134,12 +134,12 @@ function* joinEtcd(context: Context, plan: ClusterPlan): Task<void> {
     name: member.peerUrls.includes(peerUrl) ? machine.name : member.name || member.id,
     address: addressOf(member.peerUrls[0] ?? ''),
   }));
-  context.say('[etcd] Creating static Pod manifest for "etcd"');
+  context.print('[etcd] Creating static Pod manifest for "etcd"');
   yield* context.write({ [manifestPath('etcd')]: manifestText('etcd', plan, machine, { initialCluster, state: 'existing' }) });
-  context.say('[etcd] Waiting for the new etcd member to join the cluster and to catch up');
+  context.print('[etcd] Waiting for the new etcd member to join the cluster and to catch up');
   yield* context.waitFor(
     'error execution phase etcd-join: etcd member promote',
-    patienceMs,
+    maxWaitMs,
     function* () {
       const own = (yield* etcd.list()).find((each) => each.peerUrls.includes(peerUrl));
       if (own === undefined) throw new Failure('the etcd member of this machine was removed while it joined');
@@ -160,7 +160,7 @@ function* joinEtcd(context: Context, plan: ClusterPlan): Task<void> {
 const addressOf = (url: string): string => url.replace(/^https?:\/\//, '').replace(/:\d+$/, '');
 
 /** Where etcd listens on the other masters: the annotation of their etcd static pods. */
-export function* etcdEndpoints(context: Context, timeoutMs = patienceMs): Task<readonly string[]> {
+export function* etcdEndpoints(context: Context, timeoutMs = maxWaitMs): Task<readonly string[]> {
   const api = context.api(`${kubernetesFolder}/admin.conf`);
   const pods = yield* context.waitFor('could not list etcd pods', timeoutMs, () =>
     api.list({ group: '', version: 'v1', resource: 'pods' }, 'kube-system', {
@@ -175,14 +175,14 @@ export function* etcdEndpoints(context: Context, timeoutMs = patienceMs): Task<r
   return urls.map((url) => url.replace(/^https:\/\//, ''));
 }
 
-const workerWords = `
+const workerJoinedMessage = `
 This node has joined the cluster:
 * Certificate signing request was sent to apiserver and a response was received.
 * The Kubelet was informed of the new secure connection details.
 
 Run 'kubectl get nodes' on the control-plane to see this node join the cluster.
 `;
-const masterWords = `
+const controlPlaneJoinedMessage = `
 This node has joined the cluster and a new control plane instance was created:
 
 * Certificate signing request was sent to apiserver and approval was received.

@@ -20,22 +20,22 @@ export function* reset(context: Context): Task<ExitCode> {
     if (answer !== 'y' && answer !== 'yes') throw new Failure('aborted reset operation');
   }
   context.phase('preflight');
-  context.say('[preflight] Running pre-flight checks');
+  context.print('[preflight] Running pre-flight checks');
   if (context.exists(manifestPath('etcd'))) yield* leaveEtcd(context);
   context.phase('cleanup-node');
-  context.say('[reset] Stopping the kubelet service');
+  context.print('[reset] Stopping the kubelet service');
   context.host.os.control('kubelet', 'stop');
   yield* context.host.clock.sleep(1000);
   yield* removeContainers(context);
   for (const folder of [manifestFolder, '/var/lib/kubelet', pkiFolder, '/var/lib/etcd']) {
-    context.say(`[reset] Deleting contents of directories: [${folder}]`);
+    context.print(`[reset] Deleting contents of directories: [${folder}]`);
     context.removeFolder(folder);
   }
   const files = [...kubeconfigSpecs.map(({ file }) => `${kubernetesFolder}/${file}`), kubeletKubeconfigPath, bootstrapKubeconfigPath];
-  context.say(`[reset] Deleting files: [${files.join(' ')}]`);
+  context.print(`[reset] Deleting files: [${files.join(' ')}]`);
   for (const file of files) context.host.disk.remove(file);
   yield* context.host.disk.sync('/');
-  context.say(`
+  context.print(`
 The reset process does not perform cleanup of CNI plugin configuration, network filtering rules and kubeconfig files.
 
 For information on how to perform this cleanup manually, please see:
@@ -55,7 +55,7 @@ function* leaveEtcd(context: Context): Task<void> {
     const own = members.find((each) => each.peerUrls.includes(peerUrl));
     if (own === undefined) return;
     if (members.length === 1) {
-      context.say('[reset] Skipping the removal of the etcd member: this is the last one');
+      context.print('[reset] Skipping the removal of the etcd member: this is the last one');
       return;
     }
     const others = new EtcdMembers(
@@ -63,7 +63,7 @@ function* leaveEtcd(context: Context): Task<void> {
       endpoints.filter((endpoint) => !endpoint.startsWith(`${context.machine.address}:`)),
     );
     yield* others.remove(own.id);
-    context.say(`[reset] Removed the etcd member ${own.id} of this machine`);
+    context.print(`[reset] Removed the etcd member ${own.id} of this machine`);
   } catch (error) {
     if (!(error instanceof NetworkError) && !(error instanceof Failure) && !isApiError(error)) throw error;
     context.warn(`[reset] Failed to remove etcd member: ${error.message}, please manually remove this etcd member using etcdctl`);

@@ -16,7 +16,7 @@ import { loadSigner } from '../signer.ts';
 export function* version(context: Context): Task<ExitCode> {
   const kubernetesVersion = context.version;
   const [, major = '', minor = ''] = /^v(\d+)\.(\d+)/.exec(kubernetesVersion) ?? [];
-  context.say(
+  context.print(
     context.flags.get('output') === 'short'
       ? kubernetesVersion
       : `kubeadm version: &version.Info{Major:"${major}", Minor:"${minor}", GitVersion:"${kubernetesVersion}", Platform:"linux/amd64"}`,
@@ -38,12 +38,12 @@ function images(version: string): readonly string[] {
 const wantedVersion = (context: Context): string => context.flags.get('kubernetes-version') ?? context.version;
 
 export function* imagesList(context: Context): Task<ExitCode> {
-  for (const image of images(wantedVersion(context))) context.say(image);
+  for (const image of images(wantedVersion(context))) context.print(image);
   return 0;
 }
 
 export function* imagesPull(context: Context): Task<ExitCode> {
-  yield* pullImages(context, wantedVersion(context), (image) => context.say(`[config/images] Pulled ${image}`));
+  yield* pullImages(context, wantedVersion(context), (image) => context.print(`[config/images] Pulled ${image}`));
   return 0;
 }
 
@@ -71,7 +71,7 @@ export function* kubeconfigUser(context: Context): Task<ExitCode> {
   const { flags, host } = context;
   const name = flags.get('client-name');
   if (name === undefined) throw new Failure('required flag(s) "client-name" not set');
-  const said = host.output;
+  const output = host.output;
   // Only the kubeconfig goes to standard output, so that it can be redirected.
   const plan = yield* readPlan(quiet(context));
   const signer = loadSigner(context);
@@ -87,10 +87,10 @@ export function* kubeconfigUser(context: Context): Task<ExitCode> {
     },
     signer.authorities.ca,
   );
-  said.write(kubeconfigFile({ server: `https://${plan.endpoint}`, ca: signer.authorities.ca.certificate, user: name, identity }));
+  output.write(kubeconfigFile({ server: `https://${plan.endpoint}`, ca: signer.authorities.ca.certificate, user: name, identity }));
   return 0;
 }
 
 function quiet(context: Context): Context {
-  return Object.assign(Object.create(Object.getPrototypeOf(context) as object) as Context, context, { say: () => {} });
+  return Object.assign(Object.create(Object.getPrototypeOf(context) as object) as Context, context, { print: () => {} });
 }

@@ -40,10 +40,10 @@ export function* tokenCreate(context: Context): Task<ExitCode> {
   const api = context.api();
   yield* createToken(context, api, text, context.flags.durationMs('ttl', dayMs), context.flags.get('description') ?? '');
   if (!context.flags.bool('print-join-command')) {
-    context.say(text);
+    context.print(text);
     return 0;
   }
-  context.say(`${joinCommand(context, (yield* fetchPlan(api)).endpoint, text, context.flags.get('certificate-key'))} `);
+  context.print(`${joinCommand(context, (yield* fetchPlan(api)).endpoint, text, context.flags.get('certificate-key'))} `);
   return 0;
 }
 
@@ -61,7 +61,7 @@ export function* tokenList(context: Context): Task<ExitCode> {
   ]);
   const all = [['TOKEN', 'TTL', 'EXPIRES', 'USAGES', 'DESCRIPTION', 'EXTRA GROUPS'], ...rows];
   const widths = [0, 1, 2, 3, 4].map((column) => Math.max(...all.map((row) => row[column]?.length ?? 0)));
-  for (const row of all) context.say(row.map((cell, column) => (column < 5 ? cell.padEnd(widths[column] ?? 0) : cell)).join('   '));
+  for (const row of all) context.print(row.map((cell, column) => (column < 5 ? cell.padEnd(widths[column] ?? 0) : cell)).join('   '));
   return 0;
 }
 
@@ -78,12 +78,12 @@ export function* tokenDelete(context: Context): Task<ExitCode> {
       if (!isNotFound(error)) throw error;
       throw new Failure(`failed to delete bootstrap token "${id}": secrets "bootstrap-token-${id}" not found`);
     }
-    context.say(`bootstrap token "${id}" deleted`);
+    context.print(`bootstrap token "${id}" deleted`);
   }
   return 0;
 }
 
 export function* tokenGenerate(context: Context): Task<ExitCode> {
-  context.say(generateToken(context.host.random));
+  context.print(generateToken(context.host.random));
   return 0;
 }

@@ -11,15 +11,15 @@ type Row = readonly [component: string, node: string, current: string, target: s
 
 export function* upgradePlan(context: Context): Task<ExitCode> {
   const api = context.api();
-  context.say('[preflight] Running pre-flight checks.');
+  context.print('[preflight] Running pre-flight checks.');
   yield* readConfiguration(context, api, 'upgrade/config');
   const nodes = yield* checkHealth(context, api);
-  context.say('[upgrade] Fetching available versions to upgrade to');
+  context.print('[upgrade] Fetching available versions to upgrade to');
   const cluster = yield* serverVersion(api);
   const [major, minor] = parseVersion(cluster) ?? [0, 0];
   const [, own] = parseVersion(context.version) ?? [0, 0];
   const inSeries = releases.filter((each) => each.version.startsWith(`v${major}.${minor}.`)).at(-1)?.version ?? cluster;
-  context.say(
+  context.print(
     `[upgrade/versions] Cluster version: ${cluster.slice(1)}\n[upgrade/versions] kubeadm version: ${context.version}\n[upgrade/versions] Target version: ${context.version}\n[upgrade/versions] Latest version in the v${major}.${minor} series: ${inSeries}\n`,
   );
   if (own > minor + 1)
@@ -42,9 +42,9 @@ export function* upgradePlan(context: Context): Task<ExitCode> {
     ...rowsOf('etcd', yield* componentPods(api, 'etcd'), tag(after.etcdImage)),
   );
   printKubelets(context, nodes);
-  context.say(`Upgrade to the latest ${own === minor ? `version in the v${major}.${minor} series` : 'stable version'}:\n`);
+  context.print(`Upgrade to the latest ${own === minor ? `version in the v${major}.${minor} series` : 'stable version'}:\n`);
   context.host.output.write(table(['COMPONENT', 'NODE', 'CURRENT', 'TARGET'], rows));
-  context.say(
+  context.print(
     `\nYou can now apply the upgrade by executing the following command:\n\n\tkubeadm upgrade apply ${context.version}\n\n${rule}\n\n`,
   );
   printComponentConfigs(context);
@@ -59,7 +59,7 @@ const rowsOf = (component: string, pods: readonly Pod[], target: string): readon
 function printKubelets(context: Context, nodes: readonly NodeFacts[]): void {
   const behind = nodes.filter(({ kubelet }) => kubelet !== context.version);
   if (behind.length === 0) return;
-  context.say("Components that must be upgraded manually after you have upgraded the control plane with 'kubeadm upgrade apply':");
+  context.print("Components that must be upgraded manually after you have upgraded the control plane with 'kubeadm upgrade apply':");
   context.host.output.write(
     `${table(
       ['COMPONENT', 'NODE', 'CURRENT', 'TARGET'],
@@ -69,7 +69,7 @@ function printKubelets(context: Context, nodes: readonly NodeFacts[]): void {
 }
 
 function printComponentConfigs(context: Context): void {
-  context.say(`The table below shows the current state of component configs as understood by this version of kubeadm.
+  context.print(`The table below shows the current state of component configs as understood by this version of kubeadm.
 Configs that have a "yes" mark in the "MANUAL UPGRADE REQUIRED" column require manual config upgrade or
 resetting to kubeadm defaults before a successful upgrade can be performed. The version to manually
 upgrade to is denoted in the "PREFERRED VERSION" column.
@@ -83,7 +83,7 @@ upgrade to is denoted in the "PREFERRED VERSION" column.
       ],
     ),
   );
-  context.say(`${rule}\n`);
+  context.print(`${rule}\n`);
 }
 
 /** Like Go's tabwriter with minimum width 10 and padding 3. */

@@ -20,12 +20,12 @@ const optionsOf = ({ flags }: Context): StaticPodOptions => ({
   etcd: flags.bool('etcd-upgrade', true),
 });
 
-function refuseDryRun(context: Context): void {
+function rejectDryRun(context: Context): void {
   if (context.flags.bool('dry-run')) throw new Failure('unknown flag: --dry-run');
 }
 
 export function* upgradeApply(context: Context): Task<ExitCode> {
-  refuseDryRun(context);
+  rejectDryRun(context);
   const [given] = context.args;
   if (given === undefined) throw new Failure('missing one or more required arguments. Required arguments: [version]');
   const asked = parseVersion(given);
@@ -36,11 +36,11 @@ export function* upgradeApply(context: Context): Task<ExitCode> {
   yield* preflightApply(context, api, wanted);
   const plan = makePlan({ ...old, kubernetesVersion: wanted });
   context.phase('upgrade control-plane');
-  context.say(`[upgrade/control-plane] Upgrading your static Pod-hosted control plane to version "${wanted}" (timeout: 5m0s)...`);
+  context.print(`[upgrade/control-plane] Upgrading your static Pod-hosted control plane to version "${wanted}" (timeout: 5m0s)...`);
   yield* upgradeStaticPods(context, api, plan, optionsOf(context));
-  context.say('[upgrade/control-plane] The control plane instance for this node was successfully upgraded!');
-  yield* shareUpgraded(context, plan);
-  context.say(
+  context.print('[upgrade/control-plane] The control plane instance for this node was successfully upgraded!');
+  yield* finishUpgrade(context, plan);
+  context.print(
     `\n[upgrade] SUCCESS! A control plane node of your cluster was upgraded to "${wanted}".\n\n[upgrade] Now please proceed with upgrading the rest of the nodes by following the right order.`,
   );
   context.host.trace.emit<KubeadmEvent>({ type: 'kubeadm.done' });
@@ -49,11 +49,11 @@ export function* upgradeApply(context: Context): Task<ExitCode> {
 
 function* preflightApply(context: Context, api: ApiClient, wanted: string): Task<void> {
   context.phase('upgrade preflight');
-  context.say('[upgrade/preflight] Running preflight checks');
+  context.print('[upgrade/preflight] Running preflight checks');
   const nodes = yield* checkHealth(context, api);
-  context.say(`[upgrade/preflight] You have chosen to upgrade the cluster version to "${wanted}"`);
+  context.print(`[upgrade/preflight] You have chosen to upgrade the cluster version to "${wanted}"`);
   const cluster = yield* serverVersion(api);
-  context.say(`[upgrade/versions] Cluster version: ${cluster}\n[upgrade/versions] kubeadm version: ${context.version}`);
+  context.print(`[upgrade/versions] Cluster version: ${cluster}\n[upgrade/versions] kubeadm version: ${context.version}`);
   enforceSkew(
     checkSkew(
       cluster,
@@ -74,45 +74,47 @@ function* preflightApply(context: Context, api: ApiClient, wanted: string): Task
 }
 
 /** The phases of apply after the static pods. The first call waits, because the API server has just restarted. */
-function* shareUpgraded(context: Context, plan: ClusterPlan): Task<void> {
+function* finishUpgrade(context: Context, plan: ClusterPlan): Task<void> {
   context.phase('upgrade upload-config');
   const api = context.api();
-  context.say('[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace');
+  context.print('[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace');
   yield* context.waitFor('error execution phase upload-config/kubeadm', 60_000, () =>
     api.patch(configMapsRef, systemNamespace, 'kubeadm-config', 'application/merge-patch+json', {
       data: { ClusterConfiguration: clusterConfigurationText(plan) },
     }),
   );
-  context.say('[upgrade/kubeconfig] The kubeconfig files for this node were successfully upgraded!');
+  context.print('[upgrade/kubeconfig] The kubeconfig files for this node were successfully upgraded!');
   yield* upgradeKubeletConfig(context, api);
-  context.say('[upgrade/bootstrap-token] Configuring bootstrap token and cluster-info RBAC rules');
+  context.print('[upgrade/bootstrap-token] Configuring bootstrap token and cluster-info RBAC rules');
   yield* createObjects(context, api, joinObjects({ plan, proxyMode: '' }));
   yield* upgradeAddons(context, api, plan.kubernetesVersion);
 }
 
 export function* upgradeNode(context: Context): Task<ExitCode> {
-  refuseDryRun(context);
+  rejectDryRun(context);
   const onControlPlane = isControlPlane(context);
   const api = context.api(onControlPlane ? undefined : kubeletKubeconfigPath);
   const plan = yield* readConfiguration(context, api);
   context.phase('upgrade node');
-  context.say('[upgrade/preflight] Running pre-flight checks');
+  context.print('[upgrade/preflight] Running pre-flight checks');
   if (!onControlPlane) {
-    context.say(
+    context.print(
       '[upgrade/preflight] Skipping prepull. Not a control plane node.\n[upgrade/control-plane] Skipping phase. Not a control plane node.\n[upgrade/kubeconfig] Skipping phase. Not a control plane node.',
     );
     yield* upgradeKubeletConfig(context, api);
-    context.say(
+    context.print(
       '[upgrade/addon] Skipping the addon/coredns phase. Not a control plane node.\n[upgrade/addon] Skipping the addon/kube-proxy phase. Not a control plane node.',
     );
     return 0;
   }
   yield* pullForUpgrade(context, plan.kubernetesVersion);
-  context.say(`[upgrade/control-plane] Upgrading your Static Pod-hosted control plane instance to version "${plan.kubernetesVersion}"...`);
+  context.print(
+    `[upgrade/control-plane] Upgrading your Static Pod-hosted control plane instance to version "${plan.kubernetesVersion}"...`,
+  );
   yield* upgradeStaticPods(context, api, plan, optionsOf(context));
-  context.say('[upgrade/control-plane] The control plane instance for this node was successfully upgraded!');
+  context.print('[upgrade/control-plane] The control plane instance for this node was successfully upgraded!');
   const after = context.api();
-  context.say('[upgrade/kubeconfig] The kubeconfig files for this node were successfully upgraded!');
+  context.print('[upgrade/kubeconfig] The kubeconfig files for this node were successfully upgraded!');
   yield* upgradeKubeletConfig(context, after);
   yield* upgradeAddons(context, after, plan.kubernetesVersion);
   context.host.trace.emit<KubeadmEvent>({ type: 'kubeadm.done' });

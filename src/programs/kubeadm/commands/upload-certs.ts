@@ -6,7 +6,7 @@ import { uploadCertificates } from '../shared-certificates.ts';
 
 export function* uploadCertsPhase(context: Context): Task<ExitCode> {
   if (!context.flags.bool('upload-certs')) {
-    context.say('[upload-certs] Skipping phase. Please see --upload-certs');
+    context.print('[upload-certs] Skipping phase. Please see --upload-certs');
     return 0;
   }
   yield* uploadCertificates(context, context.api(), context.flags.get('certificate-key') ?? context.host.random.hex(64));

@@ -16,8 +16,8 @@ import { componentPods, nodeFacts, systemNamespace, tagOf, type NodeFacts } from
 export const isControlPlane = (context: Context): boolean => context.exists(manifestPath('kube-apiserver'));
 
 export function* readConfiguration(context: Context, api: ApiClient, what = 'upgrade'): Task<ClusterPlan> {
-  context.say(`[${what}] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...`);
-  context.say(`[${what}] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it.`);
+  context.print(`[${what}] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...`);
+  context.print(`[${what}] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it.`);
   return yield* fetchPlan(api);
 }
 
@@ -25,7 +25,7 @@ export function* readConfiguration(context: Context, api: ApiClient, what = 'upg
  * Throws Failure unless every master is Ready and this machine's static pods are there; --ignore-preflight-errors lets single checks pass.
  */
 export function* checkHealth(context: Context, api: ApiClient): Task<readonly NodeFacts[]> {
-  context.say('[upgrade] Running cluster health checks');
+  context.print('[upgrade] Running cluster health checks');
   const nodes = yield* nodeFacts(api);
   const ignored = context.flags.list('ignore-preflight-errors').map((each) => each.toLowerCase());
   const fatal: string[] = [];
@@ -51,9 +51,9 @@ export function* checkHealth(context: Context, api: ApiClient): Task<readonly No
 }
 
 export function* pullForUpgrade(context: Context, version: string): Task<void> {
-  context.say('[upgrade/preflight] Pulling images required for setting up a Kubernetes cluster');
-  context.say('[upgrade/preflight] This might take a minute or two, depending on the speed of your internet connection');
-  context.say("[upgrade/preflight] You can also perform this action beforehand using 'kubeadm config images pull'");
+  context.print('[upgrade/preflight] Pulling images required for setting up a Kubernetes cluster');
+  context.print('[upgrade/preflight] This might take a minute or two, depending on the speed of your internet connection');
+  context.print("[upgrade/preflight] You can also perform this action beforehand using 'kubeadm config images pull'");
   yield* pullImages(context, version, () => {});
 }
 
@@ -70,12 +70,12 @@ export function* upgradeKubeletConfig(context: Context, api: ApiClient): Task<vo
   if (text === undefined)
     throw new Failure('error execution phase kubelet-config: could not find the kubelet configuration in the ConfigMap "kubelet-config"');
   const backup = `${kubernetesFolder}/tmp/kubeadm-kubelet-config-${stamp(context)}/config.yaml`;
-  context.say(`[upgrade] Backing up kubelet config file to ${backup}`);
-  context.say(`[kubelet-start] Writing kubelet configuration to file "${kubeletConfigPath}"`);
+  context.print(`[upgrade] Backing up kubelet config file to ${backup}`);
+  context.print(`[kubelet-start] Writing kubelet configuration to file "${kubeletConfigPath}"`);
   yield* context.write({ [backup]: disk.readText(kubeletConfigPath) ?? '' });
   disk.write(kubeletConfigPath, text);
   yield* disk.sync('/var/lib/kubelet');
-  context.say('[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!');
+  context.print('[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!');
 }
 
 const addons: readonly {
@@ -104,13 +104,13 @@ export function* upgradeAddons(context: Context, api: ApiClient, version: string
     .filter((pod) => tagOf(pod) !== version)
     .map((pod) => pod.spec?.nodeName ?? '');
   if (behind.length > 0) {
-    context.say(`[upgrade/addons] skip upgrade addons because control plane instances [${behind.join(' ')}] have not been upgraded`);
+    context.print(`[upgrade/addons] skip upgrade addons because control plane instances [${behind.join(' ')}] have not been upgraded`);
     return;
   }
   for (const { label, ref, name, image } of addons) {
     yield* api.patch(ref, systemNamespace, name, 'application/strategic-merge-patch+json', {
       spec: { template: { spec: { containers: [{ name, image: image(version) }] } } },
     });
-    context.say(`[addons] Applied essential addon: ${label}`);
+    context.print(`[addons] Applied essential addon: ${label}`);
   }
 }

@@ -13,7 +13,7 @@ import { controlPlaneComponents, manifestFolder, manifestPath, manifestText, typ
 import { loadSigner } from '../signer.ts';
 import { componentPods, podsRef, systemNamespace } from './versions.ts';
 
-const patienceMs = 300_000;
+const timeoutMs = 300_000;
 
 const certificatesOf: Readonly<Record<ControlPlaneComponent, readonly string[]>> = {
   etcd: ['etcd-server', 'etcd-peer', 'etcd-healthcheck-client'],
@@ -36,7 +36,7 @@ export function stamp(context: Context): string {
 /** Throws Failure; then the old manifests are in place again. */
 export function* upgradeStaticPods(context: Context, api: ApiClient, plan: ClusterPlan, options: StaticPodOptions): Task<void> {
   const backup = `${kubernetesFolder}/tmp/kubeadm-backup-manifests-${stamp(context)}`;
-  context.say(
+  context.print(
     `[upgrade/staticpods] Writing new Static Pod manifests to "${kubernetesFolder}/tmp/kubeadm-upgraded-manifests${context.host.random.below(1_000_000_000)}"`,
   );
   const replaced: ControlPlaneComponent[] = [];
@@ -72,44 +72,42 @@ function* upgradeComponent(
   const { machine, host } = context;
   const path = manifestPath(component);
   const old = host.disk.readText(path);
-  context.say(`[upgrade/staticpods] Preparing for "${component}" upgrade`);
+  context.print(`[upgrade/staticpods] Preparing for "${component}" upgrade`);
   if (old === undefined) throw new Failure(`failed to read ${path}: no such file or directory`);
   const text = manifestText(component, plan, machine, etcdPlanOf(old, machine));
   if (text === old) {
-    context.say(`[upgrade/staticpods] Current and new manifests of ${component} are equal, skipping upgrade`);
+    context.print(`[upgrade/staticpods] Current and new manifests of ${component} are equal, skipping upgrade`);
     return;
   }
   if (renew) {
     const signer = loadSigner(context);
     for (const name of certificatesOf[component]) {
-      context.say(`[upgrade/staticpods] Renewing ${name} certificate`);
+      context.print(`[upgrade/staticpods] Renewing ${name} certificate`);
       yield* renewCertificate(context, plan, signer, name);
     }
   }
-  const before = yield* context.waitFor(`failed to get ${component} pod's hash`, patienceMs, () =>
-    mirrorHash(api, component, machine.name),
-  );
+  const before = yield* context.waitFor(`failed to get ${component} pod's hash`, timeoutMs, () => mirrorHash(api, component, machine.name));
   replaced.push(component);
   yield* context.write({ [`${backup}/${component}.yaml`]: old, [path]: text });
-  context.say(
+  context.print(
     component === 'etcd'
       ? `[upgrade/staticpods] Restarting the etcd static pod and backing up its manifest to "${backup}/etcd.yaml"`
       : `[upgrade/staticpods] Moving new manifest to "${manifestFolder}/${component}.yaml" and backing up old manifest to "${backup}/${component}.yaml"`,
   );
-  context.say('[upgrade/staticpods] Waiting for the kubelet to restart the component\n[upgrade/staticpods] This can take up to 5m0s');
+  context.print('[upgrade/staticpods] Waiting for the kubelet to restart the component\n[upgrade/staticpods] This can take up to 5m0s');
   yield* context.waitFor(
     `static Pod hash for component ${component} on Node ${machine.name} did not change after 5m0s`,
-    patienceMs,
+    timeoutMs,
     function* () {
       return (yield* mirrorHash(api, component, machine.name)) === before ? undefined : true;
     },
   );
-  const count = yield* context.waitFor(`pods of component ${component}`, patienceMs, function* () {
+  const count = yield* context.waitFor(`pods of component ${component}`, timeoutMs, function* () {
     const pods = yield* componentPods(api, component);
     return pods.length > 0 && pods.every((pod) => pod.status?.phase === 'Running') ? pods.length : undefined;
   });
-  context.say(`[apiclient] Found ${count} Pods for label selector component=${component}`);
-  context.say(`[upgrade/staticpods] Component "${component}" upgraded successfully!`);
+  context.print(`[apiclient] Found ${count} Pods for label selector component=${component}`);
+  context.print(`[upgrade/staticpods] Component "${component}" upgraded successfully!`);
   if (component === 'etcd') yield* waitForEtcd(context);
 }
 
@@ -119,8 +117,8 @@ function* mirrorHash(api: ApiClient, component: ControlPlaneComponent, node: str
 }
 
 function* waitForEtcd(context: Context): Task<void> {
-  context.say('[upgrade/etcd] Waiting for etcd to become available');
-  yield* context.waitFor('etcd cluster is not healthy', patienceMs, function* () {
+  context.print('[upgrade/etcd] Waiting for etcd to become available');
+  yield* context.waitFor('etcd cluster is not healthy', timeoutMs, function* () {
     // Made anew each time: it shows a certificate that was renewed a moment ago.
     return (yield* new EtcdMembers(context.host, [`${context.machine.address}:2379`]).list()).length > 0 ? true : undefined;
   });

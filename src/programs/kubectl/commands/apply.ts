@@ -16,8 +16,8 @@ import { patchSchemaFor } from '../patch-schema.ts';
 import { ResultPrinter, withoutManagedFields } from '../printers/print-object.ts';
 import { dryRunOf, dryRunSuffix, fieldValidation, validationOf } from '../write-flags.ts';
 import { editLastApplied, setLastApplied, viewLastApplied } from './last-applied.ts';
-import { configurationOf, unborn, withLastApplied } from './create/create-object.ts';
-import { patchedHere } from './patch.ts';
+import { configurationOf, withoutResourceVersion, withLastApplied } from './create/create-object.ts';
+import { patchLocally } from './patch.ts';
 
 export const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration';
 const clientManager = 'kubectl-client-side-apply';
@@ -91,7 +91,7 @@ export const applyCommand: Command = {
     const output = flags.string('output');
     const later: Any[] = [];
     const printer = new ResultPrinter(k);
-    const say: Say =
+    const say: PrintOperation =
       output === '' || output === 'name' ? (object, operation) => printer.print(object, operation) : (object) => void later.push(object);
     for (const info of chosen) {
       try {
@@ -121,7 +121,7 @@ export const applyCommand: Command = {
 };
 
 /** Prints the operation that was performed on an object. */
-type Say = (object: Any, operation: string) => void;
+type PrintOperation = (object: Any, operation: string) => void;
 
 export function bySelector(infos: readonly Info[], selector: string): Info[] {
   if (selector === '') return [...infos];
@@ -131,7 +131,7 @@ export function bySelector(infos: readonly Info[], selector: string): Info[] {
   return infos.filter((info) => matchesSelector(wanted, info.object.metadata?.labels));
 }
 
-function* applyOne(k: Kubectl, info: Info, say: Say): Task<void> {
+function* applyOne(k: Kubectl, info: Info, say: PrintOperation): Task<void> {
   const { flags } = k;
   if (info.name === '' && (info.object.metadata?.generateName ?? '') !== '')
     throw new CommandError(`from ${info.object.metadata.generateName}: cannot use generate name with apply`);
@@ -154,7 +154,7 @@ function* applyOne(k: Kubectl, info: Info, say: Say): Task<void> {
     let created = withLastApplied(info.object);
     if (dryRun !== 'client') {
       try {
-        created = yield* k.call('POST', k.path(info.mapping, info.namespace), { body: unborn(created), query });
+        created = yield* k.call('POST', k.path(info.mapping, info.namespace), { body: withoutResourceVersion(created), query });
       } catch (refused) {
         throw addSource('creating', info.source, refused);
       }
@@ -172,7 +172,7 @@ function* applyOne(k: Kubectl, info: Info, say: Say): Task<void> {
       return say(named(live, info), `unchanged${suffix}`);
     }
     if (dryRun === 'client') {
-      return say(named(patchedHere(live, type.includes('strategic') ? 'strategic' : 'merge', patch), info), `configured${suffix}`);
+      return say(named(patchLocally(live, type.includes('strategic') ? 'strategic' : 'merge', patch), info), `configured${suffix}`);
     }
     try {
       return say(
@@ -218,7 +218,7 @@ export function computePatch(info: Info, live: Any, noted = true): { type: strin
   return createThreeWayPatch(original, modified, live as JsonObject, patchSchemaFor(info.object.apiVersion, info.object.kind));
 }
 
-function* recreate(k: Kubectl, info: Info, live: Any, say: Say, query: Any): Task<void> {
+function* recreate(k: Kubectl, info: Info, live: Any, say: PrintOperation, query: Any): Task<void> {
   const path = k.path(info.mapping, info.namespace, info.name);
   yield* k.call('DELETE', path, {
     body: { kind: 'DeleteOptions', apiVersion: 'v1', gracePeriodSeconds: 0, propagationPolicy: 'Background' },
@@ -235,11 +235,11 @@ function* recreate(k: Kubectl, info: Info, live: Any, say: Say, query: Any): Tas
   const collection = k.path(info.mapping, info.namespace);
   let created: Any;
   try {
-    created = yield* k.call('POST', collection, { body: unborn(withLastApplied(info.object)), query });
+    created = yield* k.call('POST', collection, { body: withoutResourceVersion(withLastApplied(info.object)), query });
   } catch (error) {
     // Recreate the original object, then report the error.
     try {
-      yield* k.call('POST', collection, { body: unborn(live), query });
+      yield* k.call('POST', collection, { body: withoutResourceVersion(live), query });
     } catch (second) {
       throw new CommandError(
         `An error occurred force-replacing the existing object with the newly provided one:\n\n${messageOf(error)}.\n\nAdditionally, an error occurred attempting to restore the original object:\n\n${messageOf(second)}`,
@@ -250,7 +250,7 @@ function* recreate(k: Kubectl, info: Info, live: Any, say: Say, query: Any): Tas
   say(named(created, info), 'configured');
 }
 
-function* serverSide(k: Kubectl, info: Info, say: Say): Task<void> {
+function* serverSide(k: Kubectl, info: Info, say: PrintOperation): Task<void> {
   const { flags } = k;
   const dryRun = dryRunOf(k);
   const metadata = { ...info.object.metadata };
@@ -294,7 +294,7 @@ export interface Prunable {
 }
 
 /** Objects that an earlier apply made and this one does not name any more. */
-export function* forgotten(k: Kubectl, kept: readonly Info[]): Task<Prunable[]> {
+export function* findPrunable(k: Kubectl, kept: readonly Info[]): Task<Prunable[]> {
   const { flags } = k;
   const kinds = yield* pruneKinds(k);
   if (flags.list('prune-allowlist').length === 0)
@@ -329,7 +329,7 @@ export function* forgotten(k: Kubectl, kept: readonly Info[]): Task<Prunable[]> 
 
 function* prune(k: Kubectl, kept: readonly Info[], printer: ResultPrinter): Task<void> {
   const dryRun = dryRunOf(k);
-  for (const { mapping, namespace, object } of yield* forgotten(k, kept)) {
+  for (const { mapping, namespace, object } of yield* findPrunable(k, kept)) {
     if (dryRun !== 'client')
       yield* k.call('DELETE', k.path(mapping, namespace, object.metadata.name), {
         body: {

@@ -11,7 +11,7 @@ import { dryRunOf, dryRunSuffix } from '../write-flags.ts';
 import { waitForDeletion } from './wait.ts';
 import { sendRaw } from './send-raw.ts';
 
-export interface Doomed {
+export interface DeleteTarget {
   readonly mapping: Mapping;
   readonly namespace: string;
   readonly name: string;
@@ -81,16 +81,16 @@ export const deleteCommand: Command = {
       throw new CommandError(`invalid cascade value (${cascade}). Must be "background", "foreground", or "orphan"`);
     const dryRun = dryRunOf(k);
     const ignoreNotFound = flags.changed('ignore-not-found') ? flags.bool('ignore-not-found') : selecting;
-    const { doomed, errors } = yield* collect(k, selecting);
+    const { doomed: target, errors } = yield* collect(k, selecting);
     if (force && grace === 0 && dryRun === 'none')
       k.err(
         'Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.',
       );
-    yield* deleteAll(k, doomed, errors, { grace, policy: policies[cascade], dryRun, ignoreNotFound, quietName: output === 'name' });
+    yield* deleteAll(k, target, errors, { grace, policy: policies[cascade], dryRun, ignoreNotFound, quietName: output === 'name' });
   },
 };
 
-function* collect(k: Kubectl, selecting: boolean): Task<{ doomed: Doomed[]; errors: unknown[] }> {
+function* collect(k: Kubectl, selecting: boolean): Task<{ doomed: DeleteTarget[]; errors: unknown[] }> {
   const { flags } = k;
   if (filesGiven(k)) {
     if (flags.args.length > 0)
@@ -108,17 +108,17 @@ function* collect(k: Kubectl, selecting: boolean): Task<{ doomed: Doomed[]; erro
   if (wanted.kind === 'names')
     return { doomed: wanted.items.map((item) => ({ ...item, namespace: item.mapping.namespaced ? k.namespace : '' })), errors: [] };
   if (!selecting) return { doomed: [], errors: [] };
-  const doomed: Doomed[] = [];
+  const target: DeleteTarget[] = [];
   const errors: unknown[] = [];
   for (const item of wanted.items) {
     try {
       for (const object of itemsOf(yield* listAll(k, item.mapping, options), item.mapping))
-        doomed.push({ mapping: item.mapping, namespace: object.metadata.namespace ?? '', name: object.metadata.name });
+        target.push({ mapping: item.mapping, namespace: object.metadata.namespace ?? '', name: object.metadata.name });
     } catch (error) {
       errors.push(error);
     }
   }
-  return { doomed, errors };
+  return { doomed: target, errors };
 }
 
 export interface DeleteSettings {
@@ -131,17 +131,17 @@ export interface DeleteSettings {
   readonly plainWords?: boolean;
 }
 
-export function* deleteAll(k: Kubectl, doomed: readonly Doomed[], errors: unknown[], settings: DeleteSettings): Task<void> {
+export function* deleteAll(k: Kubectl, target: readonly DeleteTarget[], errors: unknown[], settings: DeleteSettings): Task<void> {
   const { flags } = k;
-  const deleted: { doomed: Doomed; uid: string }[] = [];
+  const deleted: { doomed: DeleteTarget; uid: string }[] = [];
   let warnedScope = false;
-  for (const each of doomed) {
+  for (const each of target) {
     if (!each.mapping.namespaced && k.target.namespaceGiven && !warnedScope) {
       warnedScope = true;
       k.warn('deleting cluster-scoped resources, not scoped to the provided namespace');
     }
     if (settings.dryRun === 'client') {
-      say(k, each, settings);
+      printDeleted(k, each, settings);
       continue;
     }
     try {
@@ -155,13 +155,13 @@ export function* deleteAll(k: Kubectl, doomed: readonly Doomed[], errors: unknow
         },
       });
       deleted.push({ doomed: each, uid: answer?.details?.uid ?? answer?.metadata?.uid ?? '' });
-      say(k, each, settings);
+      printDeleted(k, each, settings);
     } catch (error) {
       if (settings.ignoreNotFound && (error as { status?: { reason?: string } }).status?.reason === 'NotFound') continue;
       errors.push(addSource('deleting', each.source ?? '', error));
     }
   }
-  if (doomed.length === 0 && errors.length === 0) k.line('No resources found');
+  if (target.length === 0 && errors.length === 0) k.line('No resources found');
   // Wait last, and only for objects that were really deleted.
   if (flags.has('wait') && flags.bool('wait') && settings.dryRun === 'none') {
     const timeoutMs = flags.duration('timeout') === 0 ? 7 * 24 * 3600 * 1000 : flags.duration('timeout');
@@ -178,12 +178,12 @@ export function* deleteAll(k: Kubectl, doomed: readonly Doomed[], errors: unknow
   throwAll(errors);
 }
 
-function say(k: Kubectl, doomed: Doomed, settings: DeleteSettings): void {
+function printDeleted(k: Kubectl, target: DeleteTarget, settings: DeleteSettings): void {
   if (settings.quietName === true) {
-    k.line(`${kindName(doomed.mapping)}/${doomed.name}`);
+    k.line(`${kindName(target.mapping)}/${target.name}`);
     return;
   }
   const operation = settings.grace === 0 && settings.plainWords !== true ? 'force deleted' : 'deleted';
-  const where = doomed.mapping.namespaced ? ` from ${doomed.namespace} namespace` : '';
-  k.line(`${kindName(doomed.mapping)} "${doomed.name}" ${operation}${where}${dryRunSuffix(settings.dryRun)}`);
+  const where = target.mapping.namespaced ? ` from ${target.namespace} namespace` : '';
+  k.line(`${kindName(target.mapping)} "${target.name}" ${operation}${where}${dryRunSuffix(settings.dryRun)}`);
 }

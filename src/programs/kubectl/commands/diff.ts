@@ -11,7 +11,7 @@ import { flag } from '../flags.ts';
 import type { Any, Kubectl } from '../kubectl.ts';
 import { filesGiven, readFiles } from '../manifest-files.ts';
 import { withoutManagedFields } from '../printers/print-object.ts';
-import { bySelector, computePatch, forgotten } from './apply.ts';
+import { bySelector, computePatch, findPrunable } from './apply.ts';
 import type { Mapping } from '../discovery.ts';
 
 export const diffCommand: Command = {
@@ -74,7 +74,7 @@ function* diff(k: Kubectl): Task<void> {
     );
   }
   if (flags.bool('prune'))
-    for (const { mapping, namespace, object } of yield* forgotten(k, chosen))
+    for (const { mapping, namespace, object } of yield* findPrunable(k, chosen))
       files.set(fileName(mapping, namespace, object.metadata.name), { before: object, after: undefined });
   const text = (object: Any): string => (object === undefined ? '' : printYaml(object));
   const names = [...files.keys()].sort();

@@ -207,7 +207,7 @@ function* drainNode(k: Kubectl, node: string, dryRun: DryRun): Task<void> {
 function* evictPods(k: Kubectl, pods: readonly Any[], deadlineMs: number, dryRun: DryRun): Task<void> {
   // client-go asks the discovery of v1 whether eviction is supported.
   yield* k.call('GET', '/api/v1');
-  const handles = pods.map((pod, index) => k.host.tasks.spawn(`evict-${index}`, tried(evictPod(k, pod, deadlineMs, dryRun))));
+  const handles = pods.map((pod, index) => k.host.tasks.spawn(`evict-${index}`, catchError(evictPod(k, pod, deadlineMs, dryRun))));
   const errors: unknown[] = [];
   for (const handle of handles) {
     const failure = yield* handle.join();
@@ -217,7 +217,7 @@ function* evictPods(k: Kubectl, pods: readonly Any[], deadlineMs: number, dryRun
 }
 
 /** A spawned task may not throw: it hands its failure over. */
-function* tried(task: Task<void>): Task<unknown> {
+function* catchError(task: Task<void>): Task<unknown> {
   try {
     yield* task;
     return null;

@@ -48,7 +48,7 @@ export const execCommand: Command = {
       tty: tty ? 'true' : undefined,
     };
     const stream = yield* k.stream('POST', k.path(podMapping, pod.metadata.namespace, pod.metadata.name, 'exec'), query);
-    const code = yield* converse(k, stream, flags.bool('stdin'), tty);
+    const code = yield* relayStreams(k, stream, flags.bool('stdin'), tty);
     if (code !== 0) {
       k.err(`command terminated with exit code ${code}`);
       throw new SilentExit(code);
@@ -93,7 +93,7 @@ export function* attachTo(k: Kubectl, pod: Any, container: string, stdin: boolea
     stderr: tty ? undefined : 'true',
     tty: tty ? 'true' : undefined,
   });
-  yield* converse(k, stream, stdin, tty);
+  yield* relayStreams(k, stream, stdin, tty);
 }
 
 /** Whether a TTY can be used. A pipe is not a terminal. */
@@ -104,7 +104,7 @@ function terminalOf(k: Kubectl, stdin: boolean, tty: boolean): boolean {
 }
 
 /** Standard input goes out, output comes back, until the other side says how it ended. */
-function* converse(k: Kubectl, stream: ApiStream, withInput: boolean, tty: boolean): Task<number> {
+function* relayStreams(k: Kubectl, stream: ApiStream, withInput: boolean, tty: boolean): Task<number> {
   const restore = tty ? k.outside.terminal?.raw((width, height) => stream.send({ resize: { width, height } })) : undefined;
   const feeder = withInput ? k.host.tasks.spawn('stdin', feed(k, stream)) : undefined;
   try {

@@ -6,7 +6,7 @@ import { CommandError } from '../errors.ts';
 import type { Any, Kubectl } from '../kubectl.ts';
 import { sortBy } from '../printers/sort.ts';
 import { plainTable, type TableStyle } from '../printers/table.ts';
-import type { Wish } from './get.ts';
+import type { GetTarget } from './get.ts';
 
 export const tableAccept =
   'application/json;as=Table;v=v1;g=meta.k8s.io,application/json;as=Table;v=v1beta1;g=meta.k8s.io,application/json';
@@ -32,11 +32,11 @@ export function styleOf(k: Kubectl, mapping: Mapping, withKind: boolean, allName
   };
 }
 
-export function* fetchTable(k: Kubectl, wish: Wish, options: ListOptions, withObjects: boolean): Task<Any> {
+export function* fetchTable(k: Kubectl, target: GetTarget, options: ListOptions, withObjects: boolean): Task<Any> {
   const headers = k.flags.bool('server-print') ? { accept: tableAccept } : {};
   const includeObject = withObjects ? 'Object' : undefined;
-  const path = k.path(wish.mapping, wish.namespace, wish.name, wish.name === '' ? '' : k.flags.string('subresource'));
-  if (wish.name !== '') return asTable(k, yield* k.call('GET', path, { headers, query: { includeObject } }));
+  const path = k.path(target.mapping, target.namespace, target.name, target.name === '' ? '' : k.flags.string('subresource'));
+  if (target.name !== '') return asTable(k, yield* k.call('GET', path, { headers, query: { includeObject } }));
   let whole: Any;
   let next = '';
   do {
@@ -47,7 +47,7 @@ export function* fetchTable(k: Kubectl, wish: Wish, options: ListOptions, withOb
         yield* k.call('GET', path, { headers, query: { ...listQuery(options), includeObject, continue: next === '' ? undefined : next } }),
       );
     } catch (error) {
-      throw explainListError(error, wish.mapping, options);
+      throw explainListError(error, target.mapping, options);
     }
     whole = whole === undefined ? page : { ...whole, rows: [...whole.rows, ...(page.rows ?? [])] };
     next = page.metadata?.continue ?? '';

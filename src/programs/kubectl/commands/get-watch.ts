@@ -11,7 +11,7 @@ import { withoutManagedFields, type ObjectPrinter } from '../printers/print-obje
 import { tableOptions, TabWriter } from '../printers/tab-writer.ts';
 import { writeTable } from '../printers/table.ts';
 import { tableAccept, styleOf, asTable } from './get-table.ts';
-import type { Wish } from './get.ts';
+import type { GetTarget } from './get.ts';
 
 /** With --request-timeout a watch ends when its time is over, and that is no failure. */
 function* receiveUntil(k: Kubectl, stream: ApiStream, endsMs: number | undefined): Task<unknown> {
@@ -25,14 +25,14 @@ function* receiveUntil(k: Kubectl, stream: ApiStream, endsMs: number | undefined
   }
 }
 
-export function* watch(k: Kubectl, wishes: readonly Wish[], options: ListOptions, printer: ObjectPrinter | undefined): Task<number> {
-  if (wishes.length !== 1)
+export function* watch(k: Kubectl, targets: readonly GetTarget[], options: ListOptions, printer: ObjectPrinter | undefined): Task<number> {
+  if (targets.length !== 1)
     throw new CommandError(
       filesGiven(k)
         ? 'watch is only supported on individual resources and resource collections, but a list of resources is found'
         : 'you may only specify a single resource type',
     );
-  const wish = wishes[0] as Wish;
+  const target = targets[0] as GetTarget;
   if (k.flags.string('sort-by') !== '')
     k.err(
       k.flags.bool('watch')
@@ -40,8 +40,8 @@ export function* watch(k: Kubectl, wishes: readonly Wish[], options: ListOptions
         : 'warning: --watch-only requested, --sort-by will be ignored',
     );
   const withEvents = k.flags.bool('output-watch-events');
-  const path = k.path(wish.mapping, wish.namespace);
-  const fieldSelector = wish.name === '' ? options.fieldSelector : `metadata.name=${wish.name}`;
+  const path = k.path(target.mapping, target.namespace);
+  const fieldSelector = target.name === '' ? options.fieldSelector : `metadata.name=${target.name}`;
   const headers: Record<string, string> = printer === undefined && k.flags.bool('server-print') ? { accept: tableAccept } : {};
   const query = {
     ...listQuery({ ...options, fieldSelector: fieldSelector ?? '' }),
@@ -60,7 +60,7 @@ export function* watch(k: Kubectl, wishes: readonly Wish[], options: ListOptions
     writeTable(
       writer,
       asTable(k, object),
-      styleOf(k, wish.mapping, k.flags.bool('show-kind'), options.allNamespaces === true, withEvents ? event.padEnd(8) : undefined),
+      styleOf(k, target.mapping, k.flags.bool('show-kind'), options.allNamespaces === true, withEvents ? event.padEnd(8) : undefined),
       !headersDone,
     );
     headersDone = true;
@@ -70,11 +70,11 @@ export function* watch(k: Kubectl, wishes: readonly Wish[], options: ListOptions
   let listed: Any;
   try {
     listed =
-      wish.name === ''
+      target.name === ''
         ? yield* k.call('GET', path, { headers, query })
-        : yield* k.call('GET', k.path(wish.mapping, wish.namespace, wish.name), { headers });
+        : yield* k.call('GET', k.path(target.mapping, target.namespace, target.name), { headers });
   } catch (error) {
-    throw wish.name === '' ? explainListError(error, wish.mapping, options) : error;
+    throw target.name === '' ? explainListError(error, target.mapping, options) : error;
   }
   // An object's own version may be older than the collection's: watch from there all the same, as kubectl does.
   resourceVersion = listed.metadata?.resourceVersion ?? '0';
@@ -82,8 +82,8 @@ export function* watch(k: Kubectl, wishes: readonly Wish[], options: ListOptions
     const isTable = listed.kind === 'Table';
     if (printer === undefined) {
       if (!isTable || (listed.rows ?? []).length > 0) show(listed, 'ADDED');
-    } else if (wish.name !== '') show(listed, 'ADDED');
-    else for (const item of itemsOf(listed, wish.mapping)) show(item, 'ADDED');
+    } else if (target.name !== '') show(listed, 'ADDED');
+    else for (const item of itemsOf(listed, target.mapping)) show(item, 'ADDED');
   }
   const watchQuery = { ...query, limit: undefined };
   const endsMs = k.timeoutMs === undefined ? undefined : k.host.clock.nowMs() + k.timeoutMs;
@@ -102,7 +102,7 @@ export function* watch(k: Kubectl, wishes: readonly Wish[], options: ListOptions
       if (event.type === 'BOOKMARK') continue;
       const object =
         event.object.kind === undefined
-          ? { apiVersion: apiVersionOf(wish.mapping), kind: wish.mapping.kind, ...event.object }
+          ? { apiVersion: apiVersionOf(target.mapping), kind: target.mapping.kind, ...event.object }
           : event.object;
       show(object, event.type);
     }

@@ -93,14 +93,14 @@ export const getCommand: Command = {
   },
 };
 
-export interface Wish {
+export interface GetTarget {
   readonly mapping: Mapping;
   readonly namespace: string;
   /** '' for a list. */
   readonly name: string;
 }
 
-function* plan(k: Kubectl, options: ListOptions): Task<{ items: Wish[]; single: boolean; errors: readonly unknown[] }> {
+function* plan(k: Kubectl, options: ListOptions): Task<{ items: GetTarget[]; single: boolean; errors: readonly unknown[] }> {
   if (filesGiven(k)) {
     if (k.flags.args.length > 0)
       throw new CommandError('when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well');
@@ -169,25 +169,26 @@ class Get {
     return this.k.flags.bool('ignore-not-found') && (error as { status?: { reason?: string } }).status?.reason === 'NotFound';
   }
 
-  *generic(wishes: readonly Wish[], single: boolean, before: readonly unknown[]): Task<void> {
+  *generic(targets: readonly GetTarget[], single: boolean, before: readonly unknown[]): Task<void> {
     const { k } = this;
     const objects: Any[] = [];
     const errors: unknown[] = [...before];
     let list: Any;
-    for (const wish of wishes) {
+    for (const target of targets) {
       try {
-        if (wish.name !== '')
-          objects.push(yield* k.call('GET', k.path(wish.mapping, wish.namespace, wish.name, k.flags.string('subresource'))));
+        if (target.name !== '')
+          objects.push(yield* k.call('GET', k.path(target.mapping, target.namespace, target.name, k.flags.string('subresource'))));
         else {
-          list = yield* listAll(k, wish.mapping, { ...this.options, allNamespaces: wish.namespace === '' });
-          objects.push(...itemsOf(list, wish.mapping));
+          list = yield* listAll(k, target.mapping, { ...this.options, allNamespaces: target.namespace === '' });
+          objects.push(...itemsOf(list, target.mapping));
         }
       } catch (error) {
         if (!this.isIgnored(error)) errors.push(error);
       }
     }
     if (objects.length === 0 && (errors.length > 0 || single)) throwAll(errors);
-    if (objects.length === 0 && this.k.flags.bool('ignore-not-found') && wishes.every((wish) => wish.name !== '')) return throwAll(errors);
+    if (objects.length === 0 && this.k.flags.bool('ignore-not-found') && targets.every((target) => target.name !== ''))
+      return throwAll(errors);
     const print = this.printer as ObjectPrinter;
     const sortField = k.flags.string('sort-by');
     const sorted = sortField === '' ? objects : sortBy(objects, sortField, (object) => object);
@@ -196,14 +197,14 @@ class Get {
     throwAll(errors);
   }
 
-  *tables(wishes: readonly Wish[], before: readonly unknown[]): Task<void> {
+  *tables(targets: readonly GetTarget[], before: readonly unknown[]): Task<void> {
     const { k } = this;
     const errors: unknown[] = [...before];
     const tables: { mapping: Mapping; table: Any }[] = [];
     const sortField = k.flags.string('sort-by');
-    for (const wish of wishes) {
+    for (const target of targets) {
       try {
-        tables.push({ mapping: wish.mapping, table: yield* fetchTable(k, wish, this.options, sortField !== '') });
+        tables.push({ mapping: target.mapping, table: yield* fetchTable(k, target, this.options, sortField !== '') });
       } catch (error) {
         if (!this.isIgnored(error)) errors.push(error);
       }
@@ -238,7 +239,7 @@ class Get {
     }
     k.out(writer.flush());
     if (!written && errors.length === 0 && !k.flags.bool('ignore-not-found')) {
-      const namespaced = wishes.every((wish) => wish.mapping.namespaced) && this.options.allNamespaces !== true;
+      const namespaced = targets.every((target) => target.mapping.namespaced) && this.options.allNamespaces !== true;
       k.err(namespaced ? `No resources found in ${k.namespace} namespace.` : 'No resources found');
     }
     throwAll(errors);

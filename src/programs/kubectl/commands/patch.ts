@@ -24,7 +24,7 @@ import { patchSchemaFor } from '../patch-schema.ts';
 import { ResultPrinter } from '../printers/print-object.ts';
 import { dryRunOf, dryRunSuffix, fieldValidation, validationOf } from '../write-flags.ts';
 import { patchObject, recordOn, type PatchKind } from './act.ts';
-import { unborn, withLastApplied } from './create/create-object.ts';
+import { withoutResourceVersion, withLastApplied } from './create/create-object.ts';
 import { deleteAll } from './delete.ts';
 import { sendRaw } from './send-raw.ts';
 
@@ -104,8 +104,8 @@ export const patchCommand: Command = {
           ? (info as { object?: Any }).object
           : yield* k.call('GET', k.path(info.mapping, info.namespace, info.name, flags.string('subresource')));
         if (local || dryRun === 'client') {
-          const patched = patchedHere(before, type, patch);
-          printer.print(patched, patchWord(before, patched));
+          const patched = patchLocally(before, type, patch);
+          printer.print(patched, patchOperation(before, patched));
           continue;
         }
         const after: Any = yield* patchObject(k, info, type as PatchKind, patch, {
@@ -130,10 +130,10 @@ export const patchCommand: Command = {
   },
 };
 
-const patchWord = (before: Any, after: Any): string => (goJson(before) === goJson(after) ? 'patched (no change)' : 'patched');
+const patchOperation = (before: Any, after: Any): string => (goJson(before) === goJson(after) ? 'patched (no change)' : 'patched');
 
 /** Applies the patch locally, for --local and --dry-run=client. */
-export function patchedHere(object: Any, type: PatchKind, patch: Any): Any {
+export function patchLocally(object: Any, type: PatchKind, patch: Any): Any {
   if (type === 'merge') return applyMergePatch(object, patch);
   if (type === 'json') {
     const result = applyJsonPatch(object, patch);
@@ -220,7 +220,7 @@ export const replaceCommand: Command = {
             flags.bool('force') ? '' : flags.string('subresource'),
           );
           object = yield* k.call(flags.bool('force') ? 'POST' : 'PUT', path, {
-            body: flags.bool('force') ? unborn(object) : object,
+            body: flags.bool('force') ? withoutResourceVersion(object) : object,
             query,
           });
         }

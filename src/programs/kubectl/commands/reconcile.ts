@@ -6,7 +6,7 @@ import type { Info } from '../builder.ts';
 import { CommandError, throwAll } from '../errors.ts';
 import { flag } from '../flags.ts';
 import type { Any, Kubectl } from '../kubectl.ts';
-import { brokenDown } from '../describe/policy-rules.ts';
+import { atomicRules } from '../describe/policy-rules.ts';
 import { filesGiven, readFiles } from '../manifest-files.ts';
 import { ResultPrinter } from '../printers/print-object.ts';
 import { dryRunOf, dryRunSuffix } from './act.ts';
@@ -20,13 +20,13 @@ interface Rule {
 }
 
 const parts = ['verbs', 'apiGroups', 'resources', 'resourceNames', 'nonResourceURLs'] as const;
-const covers = (having: readonly string[], wanted: readonly string[]): boolean =>
-  having.includes('*') || wanted.every((each) => having.includes(each));
+const covers = (granted: readonly string[], wanted: readonly string[]): boolean =>
+  granted.includes('*') || wanted.every((each) => granted.includes(each));
 
 /** Whether `having` allows all that `wanted` allows. An empty list of names is every name. */
-function ruleCovers(having: Rule, wanted: Rule): boolean {
+function ruleCovers(granted: Rule, wanted: Rule): boolean {
   for (const part of parts) {
-    const mine = having[part] ?? [];
+    const mine = granted[part] ?? [];
     const theirs = wanted[part] ?? [];
     if (part === 'resourceNames') {
       if (mine.length > 0 && (theirs.length === 0 || !covers(mine, theirs))) return false;
@@ -35,8 +35,8 @@ function ruleCovers(having: Rule, wanted: Rule): boolean {
   return true;
 }
 
-const missingFrom = (having: readonly Rule[], wanted: readonly Rule[]): Rule[] =>
-  wanted.flatMap(brokenDown).filter((rule) => !having.some((other) => ruleCovers(other, rule)));
+const missingFrom = (granted: readonly Rule[], wanted: readonly Rule[]): Rule[] =>
+  wanted.flatMap(atomicRules).filter((rule) => !granted.some((other) => ruleCovers(other, rule)));
 const ruleText = (rule: Rule): string =>
   `{Verbs:[${(rule.verbs ?? []).join(' ')}] APIGroups:[${(rule.apiGroups ?? []).join(' ')}] Resources:[${(rule.resources ?? []).join(' ')}] ResourceNames:[${(rule.resourceNames ?? []).join(' ')}] NonResourceURLs:[${(rule.nonResourceURLs ?? []).join(' ')}]}`;
 const subjectKey = (subject: Any): string => `${subject.kind} ${subject.namespace ?? ''} ${subject.name}`;
@@ -115,7 +115,7 @@ function* write(k: Kubectl, info: Info, present: Any, object: Any): Task<Any> {
   return yield* k.call('PUT', k.path(info.mapping, info.namespace, info.name), { body: object, query });
 }
 
-function say(
+function printReconciled(
   k: Kubectl,
   info: Info,
   printer: ResultPrinter,
@@ -156,7 +156,7 @@ function* reconcileRole(k: Kubectl, info: Info, printer: ResultPrinter): Task<vo
   const object =
     present === undefined ? info.object : { ...present, metadata, rules: remove ? wanted : [...(present.rules ?? []), ...missing] };
   const answer = operation === '' ? present : yield* write(k, info, present, object);
-  say(k, info, printer, answer, operation, [
+  printReconciled(k, info, printer, answer, operation, [
     ['missing rules added', missing.map(ruleText)],
     [remove ? 'extra rules removed' : 'extra rules', operation === '' ? [] : extra.map(ruleText)],
   ]);
@@ -187,7 +187,7 @@ function* reconcileBinding(k: Kubectl, info: Info, printer: ResultPrinter): Task
   const object = present === undefined || isOther ? { ...info.object, subjects } : { ...present, subjects };
   if (isOther) present = undefined;
   const answer = operation === '' ? present : yield* write(k, info, present, object);
-  say(k, info, printer, answer, operation, [
+  printReconciled(k, info, printer, answer, operation, [
     ['missing subjects added', missing.map(subjectText)],
     [remove ? 'extra subjects removed' : 'extra subjects', operation === '' ? [] : extra.map(subjectText)],
   ]);

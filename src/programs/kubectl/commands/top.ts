@@ -52,7 +52,7 @@ function readTop(
 }
 
 /** Explains an empty result: a pod that is old enough should have metrics. */
-function* explainNothing(k: Kubectl, path: string, query: Readonly<Record<string, string | undefined>>): Task<boolean> {
+function* explainNoMetrics(k: Kubectl, path: string, query: Readonly<Record<string, string | undefined>>): Task<boolean> {
   const answer: Any = yield* k.call('GET', path, { query });
   const pods: readonly Any[] = answer.items ?? [answer];
   if (pods.length === 0) return false;
@@ -88,7 +88,7 @@ const topPods: Command = {
     const query = { labelSelector: flags.string('selector') || undefined, fieldSelector: flags.string('field-selector') || undefined };
     const items = yield* metrics(k, where, query);
     if (items.length === 0) {
-      if (yield* explainNothing(k, `/api/v1/${where}`, query)) throw new CommandError('metrics not available yet');
+      if (yield* explainNoMetrics(k, `/api/v1/${where}`, query)) throw new CommandError('metrics not available yet');
       k.err(all ? 'No resources found\n' : `No resources found in ${k.namespace} namespace.\n`);
       return;
     }

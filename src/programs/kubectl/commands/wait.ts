@@ -104,7 +104,7 @@ export const waitCommand: Command = {
     let subjects = yield* subjectsOf(k);
     for (
       const creating = checks.some((check) => check.kind === 'create');
-      creating && !(yield* anyThere(k, subjects));
+      creating && !(yield* anyExists(k, subjects));
       subjects = yield* subjectsOf(k)
     ) {
       if (k.host.clock.nowMs() + 500 > deadlineMs) throw new CommandError('timed out waiting for the condition');
@@ -162,7 +162,7 @@ function* fetched(k: Kubectl, { mapping, namespace, name }: Subject): Task<Any |
   }
 }
 
-function* anyThere(k: Kubectl, subjects: readonly Listed[]): Task<boolean> {
+function* anyExists(k: Kubectl, subjects: readonly Listed[]): Task<boolean> {
   for (const subject of subjects) if (subject.listed === undefined && (yield* fetched(k, subject)) === undefined) return false;
   return subjects.length > 0;
 }

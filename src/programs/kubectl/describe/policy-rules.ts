@@ -2,7 +2,7 @@
 import type { Any } from '../kubectl.ts';
 
 /** A rule in its smallest parts: one verb on one resource (of one name), or on one path. */
-export function brokenDown(rule: Any): Any[] {
+export function atomicRules(rule: Any): Any[] {
   const verbs: string[] = rule.verbs ?? [];
   const names: (string | undefined)[] = (rule.resourceNames ?? []).length > 0 ? rule.resourceNames : [undefined];
   const resources = (rule.apiGroups ?? []).flatMap((group: string) =>
@@ -32,7 +32,7 @@ export function ruleLines(rules: readonly Any[]): string[] {
     resources: [resource] = [''],
     resourceNames = [],
     nonResourceURLs = [],
-  } of rules.flatMap(brokenDown)) {
+  } of rules.flatMap(atomicRules)) {
     const [type = '', ...sub] = resource.split('/');
     const text = `,APIGroups:[${group}],Resources:[${resource}],ResourceNames:[${resourceNames}],NonResourceURLs:[${nonResourceURLs}],`;
     const shown = `${group === '' ? resource : [`${type}.${group}`, ...sub].join('/')}\t[${nonResourceURLs}]\t[${resourceNames}]`;

@@ -196,7 +196,7 @@ export function* describeCsr({ k, object, events }: Subject): Task<string> {
   const request = requestFacts(spec.request);
   if (typeof request === 'string') throw new CommandError(`Error parsing CSR: ${request}`);
   const w = new DescribeWriter();
-  const is = (type: string): boolean => (status.conditions ?? []).some((each: Any) => each.type === type);
+  const hasCondition = (type: string): boolean => (status.conditions ?? []).some((each: Any) => each.type === type);
   w.line(`Name:\t${metadata.name}`);
   w.line(`Labels:\t${pairsText(metadata.labels)}`);
   w.line(`Annotations:\t${pairsText(metadata.annotations)}`);
@@ -204,9 +204,9 @@ export function* describeCsr({ k, object, events }: Subject): Task<string> {
   w.line(`Requesting User:\t${spec.username ?? ''}`);
   if ((spec.signerName ?? '') !== '') w.line(`Signer:\t${spec.signerName}`);
   if (spec.expirationSeconds !== undefined) w.line(`Requested Duration:\t${humanDuration(spec.expirationSeconds * 1000)}`);
-  const failedMark = is('Failed') ? ',Failed' : '';
+  const failedMark = hasCondition('Failed') ? ',Failed' : '';
   const issuedMark = (status.certificate ?? '') === '' ? '' : ',Issued';
-  w.line(`Status:\t${['Denied', 'Approved'].find(is) ?? 'Pending'}${failedMark}${issuedMark}`);
+  w.line(`Status:\t${['Denied', 'Approved'].find(hasCondition) ?? 'Pending'}${failedMark}${issuedMark}`);
   const list = (title: string, values: readonly string[]): void => {
     if (values.length > 0) w.line(`\t${title}:\t${values.join('\n\t\t')}`);
   };

@@ -6,7 +6,7 @@ import { CommandError } from '../errors.ts';
 import type { Any } from '../kubectl.ts';
 import { withGenerated, generate } from './generators.ts';
 import { fileNames, type Read, type Warn, noFolder, readKustomization, isFolder, join } from './kustomization-file.ts';
-import { applyPatch, isMeant } from './patches.ts';
+import { applyPatch, matchesTarget } from './patches.ts';
 import { inLegacyOrder, renameReferences } from './references.ts';
 import { withReplacements } from './replacements.ts';
 /** Kinds that `replicas` counts. */
@@ -76,7 +76,7 @@ function buildLevel(read: Read, root: string, warn: Warn, given: readonly Resour
     return { ...resource, object };
   });
   const objects = changed.map(({ object }) => withMovedSubjects(renameReferences(object, renames), k.namespace, changed));
-  const selects = (selector: Any, index: number): boolean => isMeant(selector, objects[index], changed[index]?.declared ?? '');
+  const selects = (selector: Any, index: number): boolean => matchesTarget(selector, objects[index], changed[index]?.declared ?? '');
   return withReplacements(
     objects,
     (k.replacements ?? []).flatMap((each: Any) =>

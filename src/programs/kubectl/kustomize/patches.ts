@@ -11,7 +11,7 @@ export function applyPatch(resources: readonly Resource[], patch: Any, target: A
   let found = false;
   const changed = resources.flatMap((resource) => {
     const { object } = resource;
-    if (!isMeant(wanted, object, resource.declared)) return [resource];
+    if (!matchesTarget(wanted, object, resource.declared)) return [resource];
     found = true;
     if (patch.$patch === 'delete') return [];
     if (Array.isArray(patch)) {
@@ -32,7 +32,7 @@ export function applyPatch(resources: readonly Resource[], patch: Any, target: A
 }
 
 /** A target of patches and replacements: patterns for whole fields, and selectors. */
-export function isMeant(wanted: Any, object: Any, declared: string): boolean {
+export function matchesTarget(wanted: Any, object: Any, declared: string): boolean {
   const whole = (pattern: unknown, text: string): boolean => pattern === undefined || new RegExp(`^(?:${String(pattern)})$`).test(text);
   const [version = '', group = ''] = String(object.apiVersion).split('/').reverse();
   const { metadata = {} } = object;

@@ -8,7 +8,7 @@ export type Selects = (selector: Any, index: number) => boolean;
 /** `spec.containers.[name=web].image`, `metadata.annotations.a\.b` */
 const partsOf = (path: string): string[] => (path.match(/\[[^\]]*\]|(?:\\.|[^.[\\])+/g) ?? []).map((part) => part.replace(/\\(.)/g, '$1'));
 
-const refined = (value: Any, options: Any): Any =>
+const selectPart = (value: Any, options: Any): Any =>
   options?.delimiter === undefined ? value : String(value).split(options.delimiter)[options.index ?? 0];
 
 function written(now: Any, value: Any, options: Any): Any {
@@ -48,7 +48,7 @@ export function withReplacements(objects: readonly Any[], replacements: readonly
       throw new CommandError(
         `nothing selected by ${source.kind ?? ''}.[noVer].[noGrp]/${source.name ?? ''}.[noNs]:${source.fieldPath ?? ''}`,
       );
-    const value = refined(
+    const value = selectPart(
       partsOf(source.fieldPath ?? 'metadata.name').reduce(
         (at: Any, part) => (Array.isArray(at) ? (at.find((item) => part === `[name=${item?.name}]`) ?? at[Number(part)]) : at?.[part]),
         from,

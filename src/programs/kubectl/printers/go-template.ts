@@ -5,7 +5,7 @@ import { compareBytes } from '../go-text.ts';
 import { call, functionNames, isTrue, TemplateError } from './template-functions.ts';
 
 /** How {{break}} and {{continue}} leave a round. */
-class Leave extends Error {}
+class LoopControl extends Error {}
 
 type Command = readonly Operand[];
 type Operand =
@@ -236,7 +236,7 @@ export class GoTemplate {
       else if (node.type === 'action') {
         const value = this.evaluate(node.pipeline, dot, variables);
         if (node.pipeline.declare.length === 0) this.out += value === undefined || value === null ? '<no value>' : goValue(value);
-      } else if (node.type === 'leave') throw new Leave(node.how);
+      } else if (node.type === 'leave') throw new LoopControl(node.how);
       else if (node.type === 'template') {
         const body = this.defined.get(node.name);
         if (body === undefined) throw new TemplateError(`template ${node.name} not defined`, `{{template ${node.name}}}`);
@@ -282,7 +282,7 @@ export class GoTemplate {
       try {
         this.walk(node.body, item, scope);
       } catch (error) {
-        if (!(error instanceof Leave)) throw error;
+        if (!(error instanceof LoopControl)) throw error;
         if (error.message === 'break') break;
       }
     }

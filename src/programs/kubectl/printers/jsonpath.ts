@@ -107,17 +107,17 @@ export class JsonPath {
       if (value === null || value === undefined) continue;
       if (!Array.isArray(value)) throw new JsonPathError(`${goJson(value)} is not array or slice and cannot be filtered`);
       for (const item of value) {
-        const lefts = this.side([item], node.left, node.operator === 'exists');
+        const leftValues = this.side([item], node.left, node.operator === 'exists');
         if (node.operator === 'exists') {
-          if (lefts.length > 0) found.push(item);
+          if (leftValues.length > 0) found.push(item);
           continue;
         }
-        if (lefts.length === 0) continue;
-        if (lefts.length > 1) throw new JsonPathError('can only compare one element at a time');
+        if (leftValues.length === 0) continue;
+        if (leftValues.length > 1) throw new JsonPathError('can only compare one element at a time');
         const rights = this.side([item], node.right, false);
         if (rights.length === 0) continue;
         if (rights.length > 1) throw new JsonPathError('can only compare one element at a time');
-        if (compare(lefts[0], rights[0], node.operator)) found.push(item);
+        if (compare(leftValues[0], rights[0], node.operator)) found.push(item);
       }
     }
     return found;

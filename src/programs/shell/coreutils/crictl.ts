@@ -10,7 +10,7 @@ import { applet, getopt, type Options } from './applet.ts';
 
 class RuntimeError extends Error {}
 
-type Ask = <Method extends keyof CriMethods>(method: Method, request: CriMethods[Method][0]) => Task<CriMethods[Method][1]>;
+type CallRuntime = <Method extends keyof CriMethods>(method: Method, request: CriMethods[Method][0]) => Task<CriMethods[Method][1]>;
 
 /** `--name web` as `--name=web`. */
 function joinValues(args: readonly string[]): readonly string[] {
@@ -31,7 +31,7 @@ export const crictl = applet('crictl', function* (host, args) {
   const { operands, ...options } = getopt(joinValues(args), 'o:n:p:r:t:');
   const [verb = '', ...rest] = operands;
   const http = new HttpClient(host, criSocket, { family: 'runtime' });
-  const ask: Ask = function* (method, request) {
+  const ask: CallRuntime = function* (method, request) {
     const answer = yield* http.call({ method: 'POST', path: `/runtime.v1.${method}`, body: request }, { note: method, timeoutMs: 10_000 });
     if (answer.status >= 400) {
       const { code, message } = answer.body as { readonly code: string; readonly message: string };
@@ -52,7 +52,7 @@ export const crictl = applet('crictl', function* (host, args) {
   }
 });
 
-function* run(host: Host, ask: Ask, verb: string, ids: readonly string[], options: Options): Task<number> {
+function* run(host: Host, ask: CallRuntime, verb: string, ids: readonly string[], options: Options): Task<number> {
   switch (verb) {
     case 'ps':
       return yield* listContainers(host, ask, options);
@@ -98,7 +98,7 @@ function age(host: Host, sinceMs: number): string {
 
 const newestFirst = (a: { readonly createdAtMs: number }, b: { readonly createdAtMs: number }): number => b.createdAtMs - a.createdAtMs;
 
-function* listContainers(host: Host, ask: Ask, { flags, values }: Options): Task<number> {
+function* listContainers(host: Host, ask: CallRuntime, { flags, values }: Options): Task<number> {
   const { containers } = yield* ask('RuntimeService/ListContainers', {});
   const { items: sandboxes } = yield* ask('RuntimeService/ListPodSandbox', {});
   const name = values.get('name') ?? '';
@@ -129,7 +129,7 @@ function* listContainers(host: Host, ask: Ask, { flags, values }: Options): Task
   return 0;
 }
 
-function* listSandboxes(host: Host, ask: Ask, { flags }: Options): Task<number> {
+function* listSandboxes(host: Host, ask: CallRuntime, { flags }: Options): Task<number> {
   const { items } = yield* ask('RuntimeService/ListPodSandbox', {});
   const shown = [...items].sort(newestFirst);
   if (flags.has('q')) for (const { id } of shown) host.output.write(`${id}\n`);
@@ -149,7 +149,7 @@ function* listSandboxes(host: Host, ask: Ask, { flags }: Options): Task<number> 
   return 0;
 }
 
-function* listImages(host: Host, ask: Ask, { flags }: Options): Task<number> {
+function* listImages(host: Host, ask: CallRuntime, { flags }: Options): Task<number> {
   const { images } = yield* ask('ImageService/ListImages', {});
   const rows = images.flatMap((image) =>
     image.repoTags.map((tag) => {
@@ -171,14 +171,14 @@ function size(bytes: number): string {
   return `${Number(value.toPrecision(3))}${units[unit] ?? ''}`;
 }
 
-function* findContainer(ask: Ask, id: string): Task<ContainerStatus> {
+function* findContainer(ask: CallRuntime, id: string): Task<ContainerStatus> {
   const { containers } = yield* ask('RuntimeService/ListContainers', {});
   const found = containers.filter((each) => id !== '' && each.id.startsWith(id));
   if (found[0] === undefined) throw new RuntimeError(`rpc error: code = NotFound desc = could not find container "${id}"`);
   return found[0];
 }
 
-function* showLogs(host: Host, ask: Ask, id: string, { flags, values }: Options): Task<number> {
+function* showLogs(host: Host, ask: CallRuntime, id: string, { flags, values }: Options): Task<number> {
   const { logPath } = yield* findContainer(ask, id);
   const tail = Number(values.get('tail') ?? Infinity);
   let shown = Math.max(0, host.disk.readLog(logPath).length - tail);

@@ -33,7 +33,7 @@ export const systemctl = simple('systemctl', (host, args) => {
   }
   if (verb === 'daemon-reload' || verb === 'enable' || verb === 'disable') return 0;
   if (verb === 'list-units') return list(host, os.units());
-  if (verb === 'status' || verb === 'is-active') return tell(host, os, verb, names.map(plain));
+  if (verb === 'status' || verb === 'is-active') return printStatus(host, os, verb, names.map(plain));
   host.output.error(`Unknown command verb '${verb}'.\n`);
   return 1;
 });
@@ -50,7 +50,7 @@ function list(host: Host, units: readonly UnitStatus[]): number {
   return 0;
 }
 
-function tell(host: Host, os: OperatingSystem, verb: string, names: readonly string[]): number {
+function printStatus(host: Host, os: OperatingSystem, verb: string, names: readonly string[]): number {
   const units = os.units();
   let code = 0;
   for (const name of names) {

@@ -1,10 +1,10 @@
 // Converts a protobuf message to its JSON value, using the field number tables and the API structure.
 import { definitionOf, type Definition, type Shape } from '../../../api/meta/structure.ts';
 import { fieldsOfMessage } from './message-fields.ts';
-import { bytesOf, expectBytes, expectDouble, expectWhole, fieldsIn, packedIn, wholeOf, type WireField } from './wire-fields.ts';
+import { bytesOf, expectBytes, expectDouble, expectVarint, fieldsIn, packedIn, wholeOf, type WireField } from './wire-fields.ts';
 
 /** Limit on nested messages, e.g. schemas in schemas. */
-const mostDepth = 500;
+const maxDepth = 500;
 const utf8 = new TextDecoder('utf-8', { ignoreBOM: true });
 const noBytes = new Uint8Array();
 
@@ -21,7 +21,7 @@ export class MessageReader {
     const fields = fieldsOfMessage(message);
     if (fields === undefined) throw new Error(`no message ${message}`);
     const value: Record<string, unknown> = {};
-    if (++this.depth > mostDepth) throw new Error('exceeded max depth');
+    if (++this.depth > maxDepth) throw new Error('exceeded max depth');
     // Keys are untrusted (`__proto__`), so collect entries instead of assigning them.
     const maps = new Map<string, [key: string, value: unknown][]>();
     for (const wire of fieldsIn(bytes)) {
@@ -72,11 +72,11 @@ export class MessageReader {
       case 'string':
         return utf8.decode(expectBytes(wire, name));
       case 'boolean':
-        return Number(expectWhole(wire, name)) !== 0;
+        return Number(expectVarint(wire, name)) !== 0;
       case 'int32':
-        return Number(BigInt.asIntN(32, BigInt(expectWhole(wire, name))));
+        return Number(BigInt.asIntN(32, BigInt(expectVarint(wire, name))));
       case 'int64':
-        return Number(expectWhole(wire, name));
+        return Number(expectVarint(wire, name));
       case 'double':
         return expectDouble(wire, name);
     }

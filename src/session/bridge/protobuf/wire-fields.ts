@@ -82,7 +82,7 @@ export function bytesOf(message: Uint8Array, number: number): Uint8Array | undef
 
 export function wholeOf(message: Uint8Array, number: number): bigint | number {
   let found: bigint | number = 0;
-  for (const field of fieldsIn(message)) if (field.number === number) found = expectWhole(field, String(number));
+  for (const field of fieldsIn(message)) if (field.number === number) found = expectVarint(field, String(number));
   return found;
 }
 
@@ -91,7 +91,7 @@ export function expectBytes({ type, value }: WireField, name: string): Uint8Arra
   return value as Uint8Array;
 }
 
-export function expectWhole({ type, value }: WireField, name: string): bigint | number {
+export function expectVarint({ type, value }: WireField, name: string): bigint | number {
   if (type !== 0) throw wrongType(type, name);
   return value as bigint | number;
 }

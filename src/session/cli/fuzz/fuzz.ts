@@ -42,7 +42,7 @@ export interface FuzzOptions {
   readonly only?: number;
 }
 
-const longestMs = 70_000;
+const maxMs = 70_000;
 const refillEvery = 250;
 
 export function fuzz(options: FuzzOptions): FuzzResult {
@@ -71,8 +71,7 @@ export function fuzz(options: FuzzOptions): FuzzResult {
   );
   for (let number = 0; number < options.count; number++) {
     // Recreate valid objects for later requests to corrupt and delete.
-    if (number % refillEvery === 0)
-      for (const head of maker.goodOnes()) small.run((_client, host) => exchange(host, head), { maxMs: longestMs });
+    if (number % refillEvery === 0) for (const head of maker.goodOnes()) small.run((_client, host) => exchange(host, head), { maxMs });
     const head = maker.next();
     if (options.only !== undefined && options.only !== number) continue;
     const report = (what: FuzzProblem['what'], detail: string): void => {
@@ -82,7 +81,7 @@ export function fuzz(options: FuzzOptions): FuzzResult {
     };
     const send = (): { readonly response: HttpResponse | string; readonly tookMs: number } => {
       const began = options.cpuMs();
-      const response = small.run((_client, host) => exchange(host, head), { maxMs: longestMs });
+      const response = small.run((_client, host) => exchange(host, head), { maxMs });
       return { response: response as HttpResponse | string, tookMs: options.cpuMs() - began };
     };
     let sent: ReturnType<typeof send>;
@@ -126,7 +125,7 @@ export function fuzz(options: FuzzOptions): FuzzResult {
     const path = storedAt(head, response);
     if (path === undefined) continue;
     checked++;
-    const wrong = small.run((_client, host) => judgeStored(host, path), { maxMs: longestMs }) as string | undefined;
+    const wrong = small.run((_client, host) => judgeStored(host, path), { maxMs }) as string | undefined;
     if (wrong !== undefined) report('stored', `${path}: ${wrong}`);
   }
   return { count: options.count, problems, statuses, checked, slowestMs };

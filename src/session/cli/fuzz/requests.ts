@@ -33,7 +33,7 @@ export class RequestMaker {
 
   next(): ExternalRequestHead {
     const { random } = this;
-    if (chance(random, 0.08)) return this.elsewhere();
+    if (chance(random, 0.08)) return this.nonResourceRequest();
     const kind = pick(random, chance(random, 0.6) ? this.usual : this.kinds);
     const method = pick(random, [
       'GET',
@@ -83,7 +83,7 @@ export class RequestMaker {
       });
   }
 
-  private elsewhere(): ExternalRequestHead {
+  private nonResourceRequest(): ExternalRequestHead {
     const { random } = this;
     const method = pick(random, ['GET', 'GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'HEAD', 'OPTIONS'] as const);
     const [path = '/', query = ''] = pick(random, plainPaths).split('?');

@@ -17,8 +17,17 @@ import { patchSchemaOf } from '../../kind-registry.ts';
 import { forbidden } from '../../status.ts';
 import type { StoredObject } from '../../storage/watch-cache.ts';
 import { changesOf } from '../changes.ts';
-import { convert, isConfiguration, matchResources, ownResource, prepareConversion, prepareMatch, retyped, type Match } from '../match.ts';
-import { type AdmissionContext, type AdmissionPlugin, type AdmissionRequest, calledOf } from '../plugin.ts';
+import {
+  convert,
+  isConfiguration,
+  matchResources,
+  ownResource,
+  prepareConversion,
+  prepareMatch,
+  decodeMutated,
+  type Match,
+} from '../match.ts';
+import { type AdmissionContext, type AdmissionPlugin, type AdmissionRequest, nameForErrors } from '../plugin.ts';
 import { evaluationText, matchConditions, RequestValues } from './expressions.ts';
 import { collectParams } from './params.ts';
 
@@ -72,7 +81,7 @@ function* applyPolicy(
     if (!(error instanceof CelError)) throw error;
     if (spec.failurePolicy === 'Ignore') return object;
     const text = `policy '${policy.metadata.name}' with binding '${binding.metadata.name}' denied request: ${error.message}`;
-    const { status } = forbidden(request, calledOf(request), text);
+    const { status } = forbidden(request, nameForErrors(request), text);
     throw new ApiError({ ...status, reason: 'Invalid', code: 422, details: { ...status.details, causes: [{ message: text }] } });
   }
 }
@@ -160,13 +169,13 @@ function* mutate(
     if (budget.left < 0) throw new CelError(outOfBudget);
     if (result.error !== undefined)
       throw new CelError(evaluationText(mutation.applyConfiguration?.expression ?? mutation.jsonPatch?.expression, result.error));
-    const there = convert(object, own, match.resource) as StoredObject;
+    const convertedObject = convert(object, own, match.resource) as StoredObject;
     const changed =
       mutation.patchType === 'JSONPatch'
-        ? patched(there, toJson(result.value))
-        : merged(there, toJson(result.value), patchSchemaOf(match.resource.declaration));
-    if (sameJson(changed, there)) continue;
-    const typed = retyped(changed, request, match.resource);
+        ? patched(convertedObject, toJson(result.value))
+        : merged(convertedObject, toJson(result.value), patchSchemaOf(match.resource.declaration));
+    if (sameJson(changed, convertedObject)) continue;
+    const typed = decodeMutated(changed, request, match.resource);
     if (typeof typed === 'string') throw new CelError(`error applying patch: ${typed}`);
     yield* prepareConversion([typed], match.resource, own);
     object = convert(typed, match.resource, own) as StoredObject;

@@ -16,8 +16,8 @@ import { collectParams } from './params.ts';
 
 const policiesPrefix = 'validatingadmissionpolicies';
 const bindingsPrefix = 'validatingadmissionpolicybindings';
-const mostMessageBytes = 5 * 1024;
-const mostAnnotationBytes = 10 * 1024;
+const maxMessageBytes = 5 * 1024;
+const maxAnnotationBytes = 10 * 1024;
 const codes: Readonly<Record<string, number>> = { Unauthorized: 401, Forbidden: 403, RequestEntityTooLarge: 413 };
 
 interface Failure {
@@ -220,7 +220,7 @@ function validate(
 
 function failureMessage(validation: Validation, made: Evaluated | undefined): string {
   const text = typeof made?.value === 'string' ? made.value.trim() : '';
-  if (text !== '' && text.length <= mostMessageBytes && !text.includes('\n')) return text;
+  if (text !== '' && text.length <= maxMessageBytes && !text.includes('\n')) return text;
   const fixed = (validation.message ?? '').trim();
   return fixed === '' ? `failed expression: ${(validation.expression ?? '').trim()}` : fixed;
 }
@@ -248,7 +248,7 @@ function annotate(
     if (result.error !== undefined)
       all.push(...onError(evaluationText(policy.spec?.auditAnnotations?.[index]?.valueExpression, result.error), index));
     else if (typeof result.value === 'string' && result.value.trim() !== '')
-      context.annotate(`${policy.metadata.name}/${key}`, result.value.trim().slice(0, mostAnnotationBytes));
+      context.annotate(`${policy.metadata.name}/${key}`, result.value.trim().slice(0, maxAnnotationBytes));
   });
   return all;
 }

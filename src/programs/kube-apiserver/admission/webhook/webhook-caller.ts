@@ -25,7 +25,7 @@ interface Endpoint {
   readonly url: string;
 }
 
-const mostClients = 32;
+const maxClients = 32;
 
 export class WebhookCaller {
   private readonly host: Host;
@@ -106,7 +106,7 @@ export class WebhookCaller {
     const key = `${target}\n${serverName}\n${caBundle ?? ''}`;
     let client = this.clients.get(key);
     if (client === undefined) {
-      if (this.clients.size >= mostClients)
+      if (this.clients.size >= maxClients)
         for (const [old, each] of this.clients) {
           each.close();
           this.clients.delete(old);

@@ -12,7 +12,16 @@ import type { ApiserverEvent } from '../../events.ts';
 import { badRequest, internalError } from '../../status.ts';
 import type { StoredObject } from '../../storage/watch-cache.ts';
 import { changesOf } from '../changes.ts';
-import { convert, isConfiguration, matchResources, ownResource, prepareConversion, prepareMatch, retyped, type Match } from '../match.ts';
+import {
+  convert,
+  isConfiguration,
+  matchResources,
+  ownResource,
+  prepareConversion,
+  prepareMatch,
+  decodeMutated,
+  type Match,
+} from '../match.ts';
 import type { AdmissionContext, AdmissionPlugin, AdmissionRequest } from '../plugin.ts';
 import { matchConditions, RequestValues } from '../policy/expressions.ts';
 import { makeReview, readVerdict, type Verdict } from './review.ts';
@@ -46,7 +55,7 @@ export const mutatingWebhook: AdmissionPlugin = {
           reinvocation.left.get(hook.key) === current.object)
       )
         continue;
-      const match = yield* concerns(hook.webhook, current, context);
+      const match = yield* matchWebhook(hook.webhook, current, context);
       if (match === undefined) continue;
       const verdict = yield* ask(hook, current, match, context, true);
       const object = verdict?.patch === undefined ? current.object : yield* applyPatch(verdict.patch, current, match, context);
@@ -68,7 +77,7 @@ export const validatingWebhook: AdmissionPlugin = {
   *validateSlowly(request, context) {
     const asked: { readonly hook: Hook; readonly match: Match }[] = [];
     for (const hook of hooksOf('validatingwebhookconfigurations', context)) {
-      const match = yield* concerns(hook.webhook, request, context);
+      const match = yield* matchWebhook(hook.webhook, request, context);
       if (match !== undefined) asked.push({ hook, match });
     }
     if (asked.length === 0) return;
@@ -91,7 +100,7 @@ export const validatingWebhook: AdmissionPlugin = {
   },
 };
 
-function* concerns(webhook: Webhook, request: AdmissionRequest, context: AdmissionContext): Task<Match | undefined> {
+function* matchWebhook(webhook: Webhook, request: AdmissionRequest, context: AdmissionContext): Task<Match | undefined> {
   const { matchPolicy, namespaceSelector, objectSelector, rules } = webhook;
   if (rules === undefined || rules.length === 0) return undefined;
   const match = matchResources(
@@ -134,7 +143,7 @@ function* ask(
   if (request.dryRun && webhook.sideEffects !== 'None' && webhook.sideEffects !== 'NoneOnDryRun')
     throw badRequest(`admission webhook ${JSON.stringify(webhook.name)} does not support dry run`);
   const from = host.clock.nowMs();
-  const said = (answer: string): void =>
+  const traceAnswer = (answer: string): void =>
     void host.trace.emit<ApiserverEvent>({
       type: 'apiserver.webhook',
       webhook: webhook.name,
@@ -148,7 +157,7 @@ function* ask(
     verdict = readVerdict(yield* context.webhooks.call(webhook, review.body), review, mutating);
   } catch (error) {
     if (!(error instanceof WebhookError)) throw error;
-    said(`failed: ${error.message}`);
+    traceAnswer(`failed: ${error.message}`);
     if (webhook.failurePolicy !== 'Ignore') throw internalError(`failed calling webhook ${JSON.stringify(webhook.name)}: ${error.message}`);
     context.annotate(`failed-open.${mutating ? 'mutating' : 'validating'}.webhook.admission.k8s.io/round_0_index_0`, webhook.name);
     host.output.error(
@@ -158,7 +167,7 @@ function* ask(
   }
   for (const text of verdict.warnings) context.warn(text);
   for (const [key, value] of Object.entries(verdict.annotations)) context.annotate(`${webhook.name}/${key}`, value);
-  said(verdict.allowed ? 'allowed' : `denied: ${verdict.result?.message ?? verdict.result?.reason ?? ''}`);
+  traceAnswer(verdict.allowed ? 'allowed' : `denied: ${verdict.result?.message ?? verdict.result?.reason ?? ''}`);
   if (!verdict.allowed) throw denied(webhook.name, verdict.result ?? {});
   return verdict;
 }
@@ -184,11 +193,11 @@ function denied(name: string, result: Partial<Status>): ApiError {
 
 function* applyPatch(patch: Json, request: AdmissionRequest, match: Match, context: AdmissionContext): Task<StoredObject> {
   const own = ownResource(request, context);
-  const there = convert(request.object, own, match.resource);
-  if (there === undefined) throw internalError('patch failed: there is no object to patch');
-  const result = applyJsonPatch(there as unknown as Json, patch);
+  const convertedObject = convert(request.object, own, match.resource);
+  if (convertedObject === undefined) throw internalError('patch failed: there is no object to patch');
+  const result = applyJsonPatch(convertedObject as unknown as Json, patch);
   if ('problem' in result) throw internalError(result.problem);
-  const typed = retyped(result.value as unknown as StoredObject, request, match.resource);
+  const typed = decodeMutated(result.value as unknown as StoredObject, request, match.resource);
   if (typeof typed === 'string') throw internalError(typed);
   yield* prepareConversion([typed], match.resource, own);
   return convert(typed, match.resource, own) as StoredObject;

@@ -35,7 +35,7 @@ export const interPodAffinity: Plugin = {
       return own || state.existing.size > 0 ? { kind: 'state', state } : skip;
     },
     check: (state: FilterState, pod: PodInfo, node: NodeInfo) => {
-      if (!nearEnough(state, pod, node)) return affinityRefusal;
+      if (!satisfiesAffinity(state, pod, node)) return affinityRefusal;
       for (const { topologyKey } of pod.requiredAntiAffinity) {
         const value = node.labels[topologyKey];
         if (value !== undefined && (state.antiAffinity.get(`${topologyKey}\n${value}`) ?? 0) > 0) return antiAffinityRefusal;
@@ -97,7 +97,7 @@ export const interPodAffinity: Plugin = {
         scores[index] = range > 0 ? Math.trunc(maxNodeScore * (((scores[index] ?? 0) - min) / range)) : 0;
     },
   },
-  helps: (event, pod) => {
+  queueingHint: (event, pod) => {
     switch (event.kind) {
       case 'node-added':
         return true;
@@ -141,7 +141,7 @@ function countOwn(state: FilterState, pod: PodInfo, namespace: string, labels: L
     if (matches(term, namespace, labels, state.view)) bump(state.antiAffinity, term.topologyKey, node, by);
 }
 
-function nearEnough(state: FilterState, pod: PodInfo, node: NodeInfo): boolean {
+function satisfiesAffinity(state: FilterState, pod: PodInfo, node: NodeInfo): boolean {
   let near = true;
   for (const { topologyKey } of pod.requiredAffinity) {
     const value = node.labels[topologyKey];

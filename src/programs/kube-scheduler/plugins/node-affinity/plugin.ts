@@ -25,7 +25,7 @@ export const nodeAffinity: Plugin = {
     },
     normalize: (_state: unknown, scores: number[]) => normalizeDefault(scores, false),
   },
-  helps: (event, pod) =>
+  queueingHint: (event, pod) =>
     (event.kind === 'node-added' || (event.kind === 'node-changed' && event.what.has('labels'))) &&
     pod.nodeMatches?.(event.node.name, event.node.labels) !== false,
 };

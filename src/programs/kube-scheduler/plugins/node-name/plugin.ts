@@ -11,5 +11,5 @@ export const nodeName: Plugin = {
     prepare: (pod: PodInfo) => ((pod.pod.spec.nodeName ?? '') === '' ? skip : { kind: 'state', state: pod.pod.spec.nodeName }),
     check: (wanted: string, _pod: PodInfo, node: NodeInfo) => (node.name === wanted ? undefined : refusal),
   },
-  helps: (event) => event.kind === 'node-added',
+  queueingHint: (event) => event.kind === 'node-added',
 };

@@ -11,7 +11,7 @@ export const nodePorts: Plugin = {
     prepare: (pod: PodInfo) => (pod.hostPorts.length === 0 ? skip : { kind: 'state', state: undefined }),
     check: (_state: undefined, pod: PodInfo, node: NodeInfo) => (clashes(pod.hostPorts, node.usedPorts) ? refusal : undefined),
   },
-  helps: (event, pod) =>
+  queueingHint: (event, pod) =>
     event.kind === 'node-added' ||
     (event.kind === 'pod-removed' && event.pod.hostPorts.some((one) => pod.hostPorts.some((other) => one.port === other.port))),
 };

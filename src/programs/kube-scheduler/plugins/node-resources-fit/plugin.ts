@@ -13,13 +13,13 @@ export const nodeResourcesFit: Plugin = {
     weight: 1,
     prepare: () => true,
     score: (_state: unknown, pod: PodInfo, node: NodeInfo) => {
-      const cpu = least(node.allocatable.milliCpu, node.scoredRequested.milliCpu + pod.scoredRequests.milliCpu);
-      const memory = least(node.allocatable.memory, node.scoredRequested.memory + pod.scoredRequests.memory);
+      const cpu = leastAllocatedScore(node.allocatable.milliCpu, node.scoredRequested.milliCpu + pod.scoredRequests.milliCpu);
+      const memory = leastAllocatedScore(node.allocatable.memory, node.scoredRequested.memory + pod.scoredRequests.memory);
       const weights = (node.allocatable.milliCpu > 0 ? 1 : 0) + (node.allocatable.memory > 0 ? 1 : 0);
       return weights === 0 ? 0 : Math.trunc((cpu + memory) / weights);
     },
   },
-  helps: (event, pod) => {
+  queueingHint: (event, pod) => {
     if (event.kind === 'pod-removed') return true;
     if (event.kind === 'pod-changed')
       return event.pod.requests.milliCpu < event.old.requests.milliCpu || event.pod.requests.memory < event.old.requests.memory;
@@ -29,7 +29,7 @@ export const nodeResourcesFit: Plugin = {
   },
 };
 
-function least(capacity: number, requested: number): number {
+function leastAllocatedScore(capacity: number, requested: number): number {
   return capacity === 0 || requested > capacity ? 0 : Math.trunc(((capacity - requested) * maxNodeScore) / capacity);
 }
 

@@ -13,6 +13,6 @@ export const nodeUnschedulable: Plugin = {
     prepare: (pod: PodInfo) => (tolerates(pod.pod.spec.tolerations ?? [], taint) ? skip : { kind: 'state', state: undefined }),
     check: (_state: undefined, _pod: PodInfo, node: NodeInfo) => (node.unschedulable ? refusal : undefined),
   },
-  helps: (event) =>
+  queueingHint: (event) =>
     (event.kind === 'node-added' || (event.kind === 'node-changed' && event.what.has('taints'))) && !event.node.unschedulable,
 };

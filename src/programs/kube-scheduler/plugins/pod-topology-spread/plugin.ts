@@ -132,7 +132,7 @@ export const podTopologySpread: Plugin = {
       }
     },
   },
-  helps: (event, pod) => {
+  queueingHint: (event, pod) => {
     if (event.kind === 'node-added') return hasAllKeys(event.node, pod.hardSpread);
     if (event.kind === 'node-changed') return event.what.has('labels') || event.what.has('taints');
     if (event.kind === 'volume-changed') return false;

@@ -24,7 +24,7 @@ export const taintToleration: Plugin = {
     },
     normalize: (_state: unknown, scores: number[]) => normalizeDefault(scores, true),
   },
-  helps: (event, pod) =>
+  queueingHint: (event, pod) =>
     (event.kind === 'node-added' || (event.kind === 'node-changed' && event.what.has('taints'))) &&
     !untolerated(pod.pod.spec.tolerations ?? [], event.node),
 };

@@ -25,6 +25,6 @@ export const volumeBinding: Plugin = {
       return typeof plan === 'string' ? refusal(plan) : undefined;
     },
   },
-  helps: (event) =>
+  queueingHint: (event) =>
     event.kind === 'volume-changed' || event.kind === 'node-added' || (event.kind === 'node-changed' && event.what.has('labels')),
 };

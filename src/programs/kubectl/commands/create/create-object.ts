@@ -36,7 +36,7 @@ export function withLastApplied(object: Any): Any {
 }
 
 /** Removes resourceVersion, which a new object must not have. */
-export function unborn(object: Any): Any {
+export function withoutResourceVersion(object: Any): Any {
   return (object.metadata?.resourceVersion ?? '') === ''
     ? object
     : { ...object, metadata: { ...object.metadata, resourceVersion: undefined } };

@@ -18,7 +18,7 @@ import { ResultPrinter } from '../../printers/print-object.ts';
 import { dryRunOf, dryRunSuffix, fieldValidation, validationOf } from '../../write-flags.ts';
 import { bySelector } from '../apply.ts';
 import { createConfigMap, createSecret } from './config-data.ts';
-import { unborn, withLastApplied } from './create-object.ts';
+import { withoutResourceVersion, withLastApplied } from './create-object.ts';
 import { createIngress, createServiceCommand } from './network.ts';
 import { createClusterRole, createClusterRoleBinding, createRole, createRoleBinding } from './rbac.ts';
 import { createNamespace, createPdb, createPriorityClass, createQuota, createServiceAccount, createToken } from './simple.ts';
@@ -89,7 +89,7 @@ export const createCommand: Command = {
         let object: Any = k.recorded(flags.bool('save-config') ? withLastApplied(wanted) : wanted);
         if (dryRun !== 'client') {
           object = yield* k.call('POST', k.path(info.mapping, info.namespace), {
-            body: unborn(object),
+            body: withoutResourceVersion(object),
             query: {
               fieldManager: flags.string('field-manager'),
               fieldValidation: fieldValidation(validate),

@@ -59,11 +59,11 @@ function* revisionsOf(k: Kubectl, object: Any): Task<Revision[]> {
 }
 
 /** Kinds that kubectl knows to have no revisions; of others it knows nothing. */
-const unrolled = new Set(['Pod', 'ReplicationController', 'Job', 'CronJob', 'ReplicaSet']);
+const kindsWithoutRevisions = new Set(['Pod', 'ReplicationController', 'Job', 'CronJob', 'ReplicaSet']);
 
 function requireKind(info: Info, what: string): void {
   const kind = `${info.mapping.kind}${info.mapping.group === '' ? '' : `.${info.mapping.group}`}`;
-  if (unrolled.has(info.mapping.kind))
+  if (kindsWithoutRevisions.has(info.mapping.kind))
     throw new CommandError(`no ${what === 'history' ? 'history viewer' : what} has been implemented for "${kind}"`);
   if (!['Deployment', 'DaemonSet', 'StatefulSet'].includes(info.mapping.kind))
     throw new CommandError(

@@ -64,7 +64,7 @@ const patchProblems: Readonly<Record<string, string>> = {
   'serviceaccount updated': 'failed to patch ServiceAccountName',
 };
 
-function* blaming<T>(problem: string, work: Task<T>): Task<T> {
+function* withErrorPrefix<T>(problem: string, work: Task<T>): Task<T> {
   try {
     return yield* work;
   } catch (error) {
@@ -75,7 +75,7 @@ function* blaming<T>(problem: string, work: Task<T>): Task<T> {
 export function* changeTemplates(
   k: Kubectl,
   resources: readonly string[],
-  said: string,
+  operation: string,
   change: (spec: Any, info: Info) => Any,
   evenUnchanged = false,
 ): Task<void> {
@@ -88,11 +88,14 @@ export function* changeTemplates(
       const path = podSpecPath(info.object);
       if (path === undefined) throw new CommandError(`${info.mapping.resource}/${info.name} has no pod template`);
       const changed = update(info.object, path, (spec) => change(spec, info));
-      const answer: Any = yield* blaming(patchProblems[said] ?? '', sendChange(k, info, changed, flags.string('field-manager'), dryRun));
+      const answer: Any = yield* withErrorPrefix(
+        patchProblems[operation] ?? '',
+        sendChange(k, info, changed, flags.string('field-manager'), dryRun),
+      );
       if (answer === undefined && !evenUnchanged) continue;
       printer.print(
         { apiVersion: info.object.apiVersion, kind: info.object.kind, ...(answer ?? info.object) },
-        said + dryRunSuffix(dryRun),
+        operation + dryRunSuffix(dryRun),
       );
     } catch (error) {
       errors.push(error);

@@ -118,7 +118,7 @@ function* listEnv(k: Kubectl, resources: readonly string[], pattern: string): Ta
     for (const container of [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])]) {
       if (!matches(pattern, container.name)) continue;
       k.line(`# ${info.mapping.kind} ${info.name}, container ${container.name}`);
-      const vague: string[] = [];
+      const unresolved: string[] = [];
       for (const each of container.env ?? []) {
         if (each.valueFrom === undefined) k.line(`${each.name}=${each.value ?? ''}`);
         else if (k.flags.bool('resolve') && each.valueFrom.fieldRef === undefined && each.valueFrom.resourceFieldRef === undefined)
@@ -126,10 +126,12 @@ function* listEnv(k: Kubectl, resources: readonly string[], pattern: string): Ta
         else {
           k.line(`# ${each.name} from ${refText(each.valueFrom)}`);
           if (k.flags.bool('resolve'))
-            vague.push(`error retrieving reference for ${each.name}: unsupported fieldPath: ${each.valueFrom.fieldRef?.fieldPath ?? ''}`);
+            unresolved.push(
+              `error retrieving reference for ${each.name}: unsupported fieldPath: ${each.valueFrom.fieldRef?.fieldPath ?? ''}`,
+            );
         }
       }
-      for (const line of vague) k.err(line);
+      for (const line of unresolved) k.err(line);
     }
   }
   throwAll(errors);

@@ -6,7 +6,7 @@ import { Session } from '../../../session.ts';
 import { chance, pick, spoil, spoilText, type Json } from '../nasty.ts';
 import type { Kind, Verdict } from './kind.ts';
 
-const longestMs = 3000;
+const maxMs = 3000;
 const inputs: LinkedRun['run']['inputs'] = [
   { atMs: 500, command: { do: 'run', machine: 'laptop', line: 'echo a; cat', stdin: 'b' } },
   { atMs: 600, command: { do: 'power', machine: 'laptop', on: false } },
@@ -20,17 +20,17 @@ const inputs: LinkedRun['run']['inputs'] = [
 ];
 
 /** Plays a link as the page does, for a moment. */
-function play({ run, momentMs = longestMs }: LinkedRun): Verdict {
+function play({ run, momentMs = maxMs }: LinkedRun): Verdict {
   let problem: Verdict;
   let nowMs = 0;
   const take = (message: FromSession): void => {
     if (message.kind === 'crashed') problem = message.message;
   };
   const session = new Session({ open: openCluster, send: take, realMs: () => nowMs });
-  const short = { ...run, inputs: run.inputs.filter((input) => input.atMs <= longestMs) };
+  const short = { ...run, inputs: run.inputs.filter((input) => input.atMs <= maxMs) };
   session.receive({
     kind: 'control',
-    control: { control: 'start', run: short, untilMs: Math.min(momentMs, longestMs), playing: true, speed: 1 },
+    control: { control: 'start', run: short, untilMs: Math.min(momentMs, maxMs), playing: true, speed: 1 },
   });
   for (let paints = 0; paints < 50 && problem === undefined; paints++) {
     nowMs += 16;

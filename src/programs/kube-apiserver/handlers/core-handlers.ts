@@ -13,7 +13,7 @@ import { withConditionTimes } from '../registry/signing-requests.ts';
 import type { Target } from '../registry/target.ts';
 import { forbidden, methodNotAllowed, resourceNotFound } from '../status.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
-import type { ApiHandler, OwnAnswers } from './api-handler.ts';
+import type { ApiHandler, KindHandlers } from './api-handler.ts';
 import type { ComponentStatuses } from './component-status.ts';
 import { decodeBody, decodeValue, readBody, type DecodeAs } from './decode.ts';
 import { readDeleteOptions } from './delete-options.ts';
@@ -38,7 +38,7 @@ const asTokenRequest: DecodeAs = {
   definition: 'authentication.v1.TokenRequest',
 };
 
-const podsOfJobsStay =
+const orphanedJobPodsWarning =
   'child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them or set propagationPolicy=Orphan to suppress this warning';
 
 interface Parts {
@@ -53,7 +53,7 @@ interface Parts {
   readonly handler: ApiHandler;
 }
 
-export class CoreAnswers implements OwnAnswers {
+export class CoreHandlers implements KindHandlers {
   private readonly parts: Parts;
 
   constructor(parts: Parts) {
@@ -153,12 +153,12 @@ export class CoreAnswers implements OwnAnswers {
           ),
         );
       default:
-        return yield* this.rareSubresource(request, target);
+        return yield* this.otherSubresource(request, target);
     }
   }
 
   /** Subresources that the cluster's own components never request. */
-  private *rareSubresource(request: ApiRequest, target: Target): Task<HttpResponse | StreamReply> {
+  private *otherSubresource(request: ApiRequest, target: Target): Task<HttpResponse | StreamReply> {
     const { handler, pods } = this.parts;
     const { verb, subresource } = request.info;
     const { resource } = target;
@@ -186,11 +186,13 @@ export class CoreAnswers implements OwnAnswers {
       case 'ephemeralcontainers':
         if (!isPod) throw resourceNotFound();
         return yield* handler.part(request, target, 'none', (next, existing) =>
-          bumped(withEphemeralContainers(resource, next, existing), existing),
+          withNextGeneration(withEphemeralContainers(resource, next, existing), existing),
         );
       case 'resize':
         if (!isPod) throw resourceNotFound();
-        return yield* handler.part(request, target, 'none', (next, existing) => bumped(resized(resource, next, existing), existing));
+        return yield* handler.part(request, target, 'none', (next, existing) =>
+          withNextGeneration(resized(resource, next, existing), existing),
+        );
       default:
         throw resourceNotFound();
     }
@@ -199,7 +201,7 @@ export class CoreAnswers implements OwnAnswers {
 
 function warnOfPods(request: ApiRequest): void {
   const { propagationPolicy, orphanDependents } = readDeleteOptions(request);
-  if (propagationPolicy === undefined && orphanDependents === undefined) request.warnings.push(podsOfJobsStay);
+  if (propagationPolicy === undefined && orphanDependents === undefined) request.warnings.push(orphanedJobPodsWarning);
 }
 
 /** Wraps a finished response in a task. */
@@ -207,5 +209,5 @@ function* at(answer: HttpResponse): Task<HttpResponse> {
   return answer;
 }
 
-const bumped = (next: StoredObject, existing: StoredObject): StoredObject =>
+const withNextGeneration = (next: StoredObject, existing: StoredObject): StoredObject =>
   withMeta(next, { generation: (existing.metadata.generation ?? 0) + 1 });
