@@ -26,7 +26,7 @@ export interface Peer {
 export type Handler = (request: HttpRequest, peer: Peer) => Task<HttpResponse | StreamReply>;
 
 export interface ServeOptions {
-  readonly tls?: TlsIdentity & { readonly clientAuth?: ClientAuth };
+  readonly tls?: (TlsIdentity & { readonly clientAuth?: ClientAuth }) | undefined;
   /** Once set, connections are told to go away (open requests are still answered) and no new ones are accepted. */
   readonly stopping?: Latch;
   /** Note for the picture of a response; default the status. */

@@ -150,6 +150,12 @@ function nameProblem({ ipAddresses, dnsNames }: Certificate, name: string): stri
   return `x509: certificate is valid for ${dnsNames.join(', ')}, not ${name}`;
 }
 
+/** Whether a certificate is for `name`. Unlike Go, curl and nginx accept the common name if there are no alternative names. */
+export function coversName(certificate: Certificate, name: string): boolean {
+  const hasNames = certificate.dnsNames.length + certificate.ipAddresses.length > 0;
+  return nameProblem(hasNames ? certificate : { ...certificate, dnsNames: [certificate.subject.commonName] }, name) === undefined;
+}
+
 /**
  * Returns the `x509: ...` error for the peer's certificate, or undefined if it is valid. Like Go, checks times and name before the signer.
  */
@@ -289,6 +295,7 @@ export function* clientHandshake(
     const problem = verifyPeer(hello.certificate, { trust: identity.trust, wallMs: host.clock.wallMs(), usage: 'server auth', serverName });
     if (problem !== undefined) throw refuse(connection, 'bad certificate', `tls: failed to verify certificate: ${problem}`);
   }
+  if (hello.certificate !== undefined) identity.inspect?.(hello.certificate);
   connection.send(finishedWith(hello.asksCertificate ? identity.own : undefined), 'TLS finished');
   return hello.certificate;
 }
@@ -312,11 +319,11 @@ export interface Accepted {
  * server does).
  */
 export function* serverHandshake(host: Host, connection: Connection, identity: TlsIdentity, clientAuth: ClientAuth): Task<Accepted> {
-  const hello = (yield* connection.receive(handshakeTimeoutMs)) as { kind?: string } | undefined;
+  const hello = (yield* connection.receive(handshakeTimeoutMs)) as TlsMessage | undefined;
   if (hello === undefined) return { ok: false, problem: 'EOF' };
   if (hello.kind !== 'tls-client-hello')
     return { ok: false, plain: hello, problem: 'tls: first record does not look like a TLS handshake' };
-  const own = identity.own;
+  const own = identity.ownFor?.(hello.serverName) ?? identity.own;
   connection.send(
     {
       kind: 'tls-server-hello',

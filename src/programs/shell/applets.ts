@@ -14,6 +14,7 @@ import { systemctl } from './coreutils/systemctl.ts';
 import { tables, textTools } from './coreutils/text-tools.ts';
 import { ssh } from './ssh.ts';
 import { fallocate } from './coreutils/fallocate.ts';
+import { openssl } from './coreutils/openssl.ts';
 
 export const coreutils: readonly Program[] = [
   ...fileTools,
@@ -29,6 +30,7 @@ export const coreutils: readonly Program[] = [
   ...routingTools,
   crictl,
   journalctl,
+  openssl,
   ssh,
 ];
 

@@ -63,7 +63,10 @@ export function* eachLine(host: Host, use: (line: string) => boolean | void): Ta
 
 export interface Options {
   readonly flags: ReadonlySet<string>;
+  /** The last value of each option. */
   readonly values: ReadonlyMap<string, string>;
+  /** All values of each one-letter option, in order. */
+  readonly lists: ReadonlyMap<string, readonly string[]>;
   readonly operands: readonly string[];
 }
 
@@ -71,6 +74,7 @@ export interface Options {
 export function getopt(args: readonly string[], letters: string): Options {
   const flags = new Set<string>();
   const values = new Map<string, string>();
+  const lists = new Map<string, readonly string[]>();
   const operands: string[] = [];
   for (let i = 0; i < args.length; i++) {
     const arg = args[i] as string;
@@ -87,13 +91,15 @@ export function getopt(args: readonly string[], letters: string): Options {
         const letter = arg[k] as string;
         flags.add(letter);
         if (letters.includes(`${letter}:`)) {
-          values.set(letter, k + 1 < arg.length ? arg.slice(k + 1) : (args[++i] ?? ''));
+          const value = k + 1 < arg.length ? arg.slice(k + 1) : (args[++i] ?? '');
+          values.set(letter, value);
+          lists.set(letter, [...(lists.get(letter) ?? []), value]);
           break;
         }
       }
     } else operands.push(arg);
   }
-  return { flags, values, operands };
+  return { flags, values, lists, operands };
 }
 
 /** The text of operands (or standard input for none and `-`); reports missing files. */

@@ -2,8 +2,8 @@
 import { applet, eachLine, getopt, inputs, linesOf } from './applet.ts';
 
 export const grep = applet('grep', function* (host, args) {
-  const { flags, values, operands } = getopt(args, 'e:m:A:B:C:');
-  const [source = '', ...files] = values.has('e') ? [values.get('e') as string, ...operands] : operands;
+  const { flags, values, lists, operands } = getopt(args, 'e:m:A:B:C:');
+  const [source = '', ...files] = lists.has('e') ? [(lists.get('e') ?? []).join('\n'), ...operands] : operands;
   const invert = flags.has('v');
   let pattern: RegExp;
   try {
@@ -11,6 +11,7 @@ export const grep = applet('grep', function* (host, args) {
     if (flags.has('F')) text = source.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
     else if (flags.has('E') || flags.has('P')) text = source;
     else text = basicToExtended(source);
+    text = text.replaceAll('\n', '|');
     if (flags.has('w')) text = `\\b(?:${text})\\b`;
     else if (flags.has('x')) text = `^(?:${text})$`;
     pattern = new RegExp(text, flags.has('i') ? 'i' : '');
@@ -29,7 +30,8 @@ export const grep = applet('grep', function* (host, args) {
     }
     host.output.write(`${prefix}${flags.has('n') ? `${number}:` : ''}${line}\n`);
   };
-  if (files.length === 0) {
+  const hasContext = ['A', 'B', 'C'].some((letter) => values.has(letter));
+  if (files.length === 0 && !hasContext) {
     let number = 0;
     yield* eachLine(host, (line) => {
       number++;
@@ -58,7 +60,11 @@ export const grep = applet('grep', function* (host, args) {
     if (flags.has('l')) {
       if (count > 0) host.output.write(`${name}\n`);
     } else if (flags.has('c')) host.output.write(`${prefix}${count}\n`);
-    else [...chosen].sort((a, b) => a - b).forEach((index) => show(lines[index] as string, index + 1, prefix));
+    else
+      [...chosen].forEach((index, place) => {
+        if (hasContext && place > 0 && !chosen.has(index - 1) && !flags.has('q')) host.output.write('--\n');
+        show(lines[index] as string, index + 1, prefix);
+      });
   }
   if (found > 0) return 0;
   return code > 0 ? 2 : 1;

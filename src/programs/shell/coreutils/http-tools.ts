@@ -8,6 +8,8 @@ import { formatBody, formatReason, formatResponseHead } from '../../../wire/http
 import type { HttpRequest, HttpResponse } from '../../../wire/http.ts';
 import { absolutePath, readFileText } from '../files.ts';
 import { applet, getopt } from './applet.ts';
+import { CurlError, curlIdentity } from './curl-tls.ts';
+import type { TlsIdentity } from '../../../wire/tls.ts';
 
 interface Url {
   readonly secure: boolean;
@@ -50,19 +52,29 @@ interface Fetched {
   readonly address: string;
 }
 
+interface FetchOptions {
+  /** Both limits include the name lookup. */
+  readonly connectMs: number;
+  readonly totalMs: number | undefined;
+  readonly tls?: TlsIdentity;
+  /** Replaces the name lookup. */
+  readonly address?: string | undefined;
+}
+
 function* fetch(
   host: Host,
   url: Url,
   request: { readonly method: HttpRequest['method']; readonly headers: Readonly<Record<string, string>>; readonly body?: string },
-  connectMs: number,
-  totalMs: number | undefined,
+  { connectMs, totalMs, tls = {}, address: given }: FetchOptions,
 ): Task<Fetched> {
-  const addresses = yield* resolve(host, url.host.replace(/^\[|\]$/g, ''));
-  const address = addresses[0] as string;
+  const startedMs = host.clock.nowMs();
+  const spentMs = (): number => host.clock.nowMs() - startedMs;
+  const address = given ?? (yield* host.tasks.timeout(connectMs, resolve(host, url.host.replace(/^\[|\]$/g, ''))))?.[0];
+  if (address === undefined) throw new CurlError(28, `Resolving timed out after ${Math.round(spentMs())} milliseconds`);
   const client = new HttpClient(host, `${address}:${url.port}`, {
-    ...(url.secure ? { tls: {} } : {}),
+    ...(url.secure ? { tls } : {}),
     family: 'data',
-    dialTimeoutMs: connectMs,
+    dialTimeoutMs: connectMs - spentMs(),
     serverName: url.host,
   });
   try {
@@ -74,7 +86,7 @@ function* fetch(
         headers: { host: url.port === 80 || url.port === 443 ? url.host : `${url.host}:${url.port}`, ...request.headers },
         ...(request.body === undefined ? {} : { body: request.body }),
       },
-      { note: `${request.method} ${url.path}`, ...(totalMs === undefined ? {} : { timeoutMs: totalMs }) },
+      { note: `${request.method} ${url.path}`, ...(totalMs === undefined ? {} : { timeoutMs: totalMs - spentMs() }) },
     );
     return { response, address };
   } finally {
@@ -120,8 +132,8 @@ export const curl = applet('curl', function* (host, args) {
   const bodyMethod = body === undefined ? 'GET' : 'POST';
   const method = (values.get('X')?.[0] ?? (flags.has('I') ? 'HEAD' : bodyMethod)) as HttpRequest['method'];
   if (body !== undefined && headers['content-type'] === undefined) headers['content-type'] = 'application/x-www-form-urlencoded';
-  const connectMs = Number(values.get('--connect-timeout')?.[0] ?? 130) * 1000;
-  const totalMs = values.has('m') ? Number(values.get('m')?.[0]) * 1000 : undefined;
+  const connectMs = Number(values.get('--connect-timeout')?.[0]) * 1000 || 130_000;
+  const totalMs = Number(values.get('m')?.[0]) * 1000 || undefined;
   const silent = flags.has('s') && !flags.has('S');
   const fail = (code: number, text: string): number => {
     if (!silent) host.output.error(`curl: (${code}) ${text}\n`);
@@ -130,13 +142,22 @@ export const curl = applet('curl', function* (host, args) {
   const startedMs = host.clock.nowMs();
   let fetched: Fetched;
   for (let hops = 0; ; hops++) {
+    const prefix = `${url.host}:${url.port}:`;
+    const address = values
+      .get('--resolve')
+      ?.find((each) => each.startsWith(prefix))
+      ?.slice(prefix.length);
     try {
       fetched = yield* fetch(
         host,
         url,
         { method, headers, ...(body === undefined ? {} : { body }) },
-        totalMs === undefined ? connectMs : Math.min(connectMs, totalMs),
-        totalMs,
+        {
+          connectMs: Math.min(connectMs, totalMs ?? Infinity),
+          totalMs,
+          tls: url.secure ? curlIdentity(host, url.host, flags, values) : {},
+          address,
+        },
       );
     } catch (error) {
       return curlFailure(error, url, Math.round(host.clock.nowMs() - startedMs), fail);
@@ -229,15 +250,13 @@ function curlOptions(args: readonly string[]): { flags: Set<string>; values: Map
 }
 
 function curlFailure(error: unknown, url: Url, elapsedMs: number, fail: (code: number, text: string) => number): number {
+  if (error instanceof CurlError) return fail(error.code, error.message);
   if (error instanceof DnsError)
     return error.isNotFound
       ? fail(6, `Could not resolve host: ${url.host}`)
       : fail(28, `Resolving timed out after ${elapsedMs} milliseconds`);
-  if (!(error instanceof NetworkError)) {
-    const text = error instanceof Error ? error.message : String(error);
-    if (/x509|tls/.test(text)) return fail(60, `SSL certificate problem: ${text}`);
-    throw error;
-  }
+  if (!(error instanceof NetworkError)) throw error;
+  if (error.code === 'EPROTO') return fail(35, `TLS connect error: ${error.message}`);
   if (error.code === 'ECONNREFUSED')
     return fail(7, `Failed to connect to ${url.host} port ${url.port} after ${elapsedMs} ms: Could not connect to server`);
   if (error.code === 'ECONNRESET') return fail(56, 'Recv failure: Connection reset by peer');
@@ -258,10 +277,8 @@ export const wget = applet('wget', function* (host, args) {
   const timeoutMs = Number(values.get('T') ?? values.get('timeout') ?? 900) * 1000;
   let fetched: Fetched;
   try {
-    if (!quiet) {
-      const addresses = yield* resolve(host, url.host);
-      host.output.error(`Connecting to ${url.host} (${addresses[0]}:${url.port})\n`);
-    }
+    const [address] = yield* resolve(host, url.host.replace(/^\[|\]$/g, ''));
+    if (!quiet) host.output.error(`Connecting to ${url.host} (${address}:${url.port})\n`);
     const bodyMethod = values.has('post-data') ? 'POST' : 'GET';
     fetched = yield* fetch(
       host,
@@ -271,8 +288,7 @@ export const wget = applet('wget', function* (host, args) {
         headers: { 'user-agent': 'Wget' },
         ...(values.has('post-data') ? { body: values.get('post-data') as string } : {}),
       },
-      timeoutMs,
-      timeoutMs,
+      { connectMs: timeoutMs, totalMs: timeoutMs, address },
     );
   } catch (error) {
     if (error instanceof DnsError) host.output.error(`wget: bad address '${url.host}'\n`);

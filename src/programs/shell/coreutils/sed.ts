@@ -5,8 +5,8 @@ import { basicToExtended } from './grep.ts';
 
 /** s, d, p, q with line numbers, $, and /patterns/ as addresses. */
 export const sed = applet('sed', function* (host, args) {
-  const { flags, values, operands } = getopt(args, 'e:');
-  const [script = '', ...files] = values.has('e') ? [values.get('e') as string, ...operands] : operands;
+  const { flags, lists, operands } = getopt(args, 'e:');
+  const [script = '', ...files] = lists.has('e') ? [(lists.get('e') ?? []).join('\n'), ...operands] : operands;
   const extended = flags.has('E') || flags.has('r');
   const toRegExp = (source: string, more = ''): RegExp => new RegExp(extended ? source : basicToExtended(source), more);
   const rules: { from?: string; to?: string; action: string }[] = [];
@@ -57,6 +57,7 @@ export const sed = applet('sed', function* (host, args) {
             pattern,
             `${options.includes('g') ? 'g' : ''}${options.includes('i') || options.includes('I') ? 'i' : ''}`,
           );
+          const isFound = line.search(found) >= 0;
           line = line.replace(found, (...groups: unknown[]) =>
             replacement.replace(/\\(\d)|\\(.)|&/g, (whole, digit: string | undefined, escaped: string | undefined) => {
               if (digit !== undefined) return String(groups[Number(digit)] ?? '');
@@ -64,6 +65,7 @@ export const sed = applet('sed', function* (host, args) {
               return whole === '&' ? String(groups[0]) : whole;
             }),
           );
+          if (isFound && options.includes('p')) out.push(line);
         } else if (/^[aic]/.test(action)) {
           const added = action.slice(1).replace(/^\\?\s*/, '');
           if (action.startsWith('i')) out.push(added);
