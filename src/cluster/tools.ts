@@ -30,6 +30,7 @@ import { provideCompleter } from './completer.ts';
 import { completeOn } from './completion.ts';
 import { memberReplacer } from './member-replacer.ts';
 import { cloudPrograms } from './cloud/programs.ts';
+import { traefik } from '../programs/traefik/main.ts';
 
 provideCompleter(completeOn);
 
@@ -56,6 +57,7 @@ const tools: ReadonlyMap<string, Program> = new Map(
     metricsServer,
     sampleApiserver,
     standIn,
+    traefik,
     traffic,
     updateDemo,
     ...cloudPrograms,

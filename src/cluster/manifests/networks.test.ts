@@ -30,6 +30,15 @@ describeManifests('published networks', () => {
       /^Hello, world!\nVersion: 1.0.0\nHostname: web-/,
     );
     expect(sh(world, 'laptop', 'curl -si http://192.168.1.240/ | head -n 1')).toContain('404 Not Found');
+    // A secret that comes after the controller has started serves its host, and only that one.
+    const secure = 'curl -sS --resolve safe.example:443:192.168.1.240 https://safe.example/';
+    sh(world, 'laptop', 'openssl req -x509 -keyout k -out c -subj /CN=safe.example && kubectl create secret tls safe --key=k --cert=c');
+    sh(world, 'laptop', 'kubectl create ingress safe --class=nginx --rule="safe.example/*=web:8080,tls=safe" && sleep 1');
+    expect(sh(world, 'laptop', `${secure} --cacert c`)).toContain('Hello, world!');
+    expect(sh(world, 'laptop', 'curl -vk https://192.168.1.240/')).toContain('CN=Kubernetes Ingress Controller Fake Certificate');
+    expect(sh(world, 'laptop', 'curl -si -H "Host: safe.example" 192.168.1.240/a?b=c')).toMatch(
+      / 308 [^]*https:\/\/safe.example\/a\?b=c\n/,
+    );
     // The webhook is asked, and refuses what another ingress has.
     expect(sh(world, 'laptop', 'kubectl create ingress twin --class=nginx --rule="hello.example/*=web:8080" 2>&1 || true')).toContain(
       'admission webhook "validate.nginx.ingress.kubernetes.io" denied the request: host "hello.example" and path "/" is already defined in ingress default/web',

@@ -1,9 +1,7 @@
 // nginx-ingress-controller: routes requests to the pods behind the services that ingresses of its class name, and refuses ingresses that
 // clash.
-import type { Service, Secret } from '../../api/generated/core-v1.ts';
-import type { EndpointSlice } from '../../api/generated/discovery-v1.ts';
+import type { Secret } from '../../api/generated/core-v1.ts';
 import type { Ingress, IngressClass, IngressLoadBalancerIngress } from '../../api/generated/networking-v1.ts';
-import { decodeBase64 } from '../../api/meta/base64.ts';
 import { formatTime } from '../../api/meta/time.ts';
 import { ApiError } from '../../client/api-error.ts';
 import type { ApiClient } from '../../client/contract.ts';
@@ -16,24 +14,34 @@ import type { Host, Program } from '../../kernel/host.ts';
 import { NetworkError } from '../../kernel/network/network-error.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { HttpRequest, HttpResponse } from '../../wire/http.ts';
-import { HttpClient } from '../../wire/http-client.ts';
 import { serveHttp, type ServeOptions } from '../../wire/http-server.ts';
-import { decodeCertificates, decodePrivateKey, loadKeyPair } from '../../wire/tls-handshake.ts';
+import { coversName, loadKeyPair } from '../../wire/tls-handshake.ts';
 import type { KeyPair } from '../../wire/tls.ts';
-import { signOwnCertificate } from '../images/http-app.ts';
 import { imageProgram } from '../images/image-content.ts';
-import { computeRoutes, findClash, findRoute, rewritePath, type Route } from './routes.ts';
+import { computeRoutes, findClash, findRoute, matchesHost, rewritePath, type Route } from './routes.ts';
+import { issueDefaultCertificate, keyPairOf, queryText, ServiceProxy } from '../../client/service-proxy.ts';
 
 const core = (resource: string) => ({ group: '', version: 'v1', resource });
 const networking = (resource: string) => ({ group: 'networking.k8s.io', version: 'v1', resource });
 const legacyClass = 'kubernetes.io/ingress.class';
-const serviceOfSlice = 'kubernetes.io/service-name';
 
-const errorPage = (status: number, text: string): HttpResponse => ({
-  status,
-  headers: { 'content-type': 'text/html' },
-  body: `<html>\n<head><title>${status} ${text}</title></head>\n<body>\n<center><h1>${status} ${text}</h1></center>\n<hr><center>nginx</center>\n</body>\n</html>\n`,
-});
+const reasons = {
+  308: 'Permanent Redirect',
+  404: 'Not Found',
+  502: 'Bad Gateway',
+  503: 'Service Temporarily Unavailable',
+  504: 'Gateway Time-out',
+};
+
+function errorPage(status: keyof typeof reasons, headers: HttpResponse['headers'] = {}): HttpResponse {
+  const title = `${status} ${reasons[status]}`;
+  const body = `<body>\n<center><h1>${title}</h1></center>\n<hr><center>nginx</center>\n</body>`;
+  return {
+    status,
+    headers: { 'content-type': 'text/html', ...headers },
+    body: `<html>\n<head><title>${title}</title></head>\n${body}\n</html>\n`,
+  };
+}
 
 class Controller {
   readonly #host: Host;
@@ -41,10 +49,8 @@ class Controller {
   readonly #client: ApiClient;
   readonly #ingresses: RunningInformer<Ingress>;
   readonly #classes: RunningInformer<IngressClass>;
-  readonly #services: RunningInformer<Service>;
-  readonly #slices: RunningInformer<EndpointSlice>;
+  readonly #proxy: ServiceProxy;
   readonly #secrets: RunningInformer<Secret>;
-  readonly #turns = new Map<string, number>();
   #routes: readonly Route[] | undefined;
 
   constructor(host: Host, args: readonly string[]) {
@@ -55,17 +61,8 @@ class Controller {
     const onError = (message: string): void => klog(host, 'E', 'reflector.go:205', 'Failed to watch', { err: message });
     this.#ingresses = startInformer<Ingress>(host, this.#client, networking('ingresses'), { onError });
     this.#classes = startInformer<IngressClass>(host, this.#client, networking('ingressclasses'), { onError });
-    this.#services = startInformer<Service>(host, this.#client, core('services'), { onError });
     this.#secrets = startInformer<Secret>(host, this.#client, core('secrets'), { onError });
-    this.#slices = startInformer<EndpointSlice>(
-      host,
-      this.#client,
-      { group: 'discovery.k8s.io', version: 'v1', resource: 'endpointslices' },
-      {
-        onError,
-        indexers: { service: ({ metadata }) => [`${metadata.namespace ?? ''}/${metadata.labels?.[serviceOfSlice] ?? ''}`] },
-      },
-    );
+    this.#proxy = new ServiceProxy(host, this.#client, { onError, errorPage });
   }
 
   *run(): Task<void> {
@@ -73,7 +70,7 @@ class Controller {
     host.output.write(
       '-------------------------------------------------------------------------------\nNGINX Ingress controller\n  Release:       v1.15.1\n-------------------------------------------------------------------------------\n\n',
     );
-    yield* waitForSync(this.#ingresses, this.#classes, this.#services, this.#secrets, this.#slices);
+    yield* waitForSync(this.#ingresses, this.#classes, this.#secrets, this.#proxy.services, this.#proxy.slices);
     const forget = (): void => void (this.#routes = undefined);
     this.#classes.onChange(forget);
     this.#ingresses.onChange(({ type, object }) => {
@@ -84,8 +81,9 @@ class Controller {
         });
     });
     klog(host, 'I', 'nginx.go:339', 'Starting NGINX process');
-    this.#listen(80, (request, remote) => this.#forward(request, remote));
-    this.#listen(443, (request, remote) => this.#forward(request, remote), { tls: { own: this.#certificate() } });
+    this.#listen(80, (request, remote) => this.#forward(request, remote, 'http'));
+    const tls = { own: issueDefaultCertificate(host, 'Kubernetes Ingress Controller Fake Certificate'), ownFor: this.#certificateFor };
+    this.#listen(443, (request, remote) => this.#forward(request, remote, 'https'), { tls });
     this.#listen(10254, function* ({ path }) {
       const isKnown = path === '/healthz' || path === '/metrics';
       return { status: isKnown ? 200 : 404, headers: { 'content-type': 'text/plain' }, body: isKnown ? 'ok' : '404 page not found\n' };
@@ -122,24 +120,30 @@ class Controller {
     return found === undefined ? metadata.annotations?.[legacyClass] === 'nginx' : found.spec.controller === controller;
   };
 
-  /** The certificate of the first ingress with a secret, else the `Kubernetes Ingress Controller Fake Certificate`. */
-  #certificate(): KeyPair {
-    for (const { metadata, spec } of this.#ingresses.list().filter(this.#isOurs))
-      for (const { secretName } of spec.tls ?? []) {
-        const data = this.#secrets.get(`${metadata.namespace ?? ''}/${secretName ?? ''}`)?.data;
-        const [certificate] = decodeCertificates(decodeBase64(data?.['tls.crt'] ?? '') ?? '');
-        const privateKey = decodePrivateKey(decodeBase64(data?.['tls.key'] ?? '') ?? '');
-        if (certificate !== undefined && privateKey !== undefined) return { certificate, privateKey };
-      }
-    return signOwnCertificate(this.#host);
+  /** The keys of the secrets that ingresses name for a host. */
+  #secretsFor(name: string): readonly string[] {
+    return this.#ingresses
+      .list()
+      .filter(this.#isOurs)
+      .flatMap(({ metadata, spec }) =>
+        (spec.tls ?? [])
+          .filter(({ hosts }) => hosts?.some((each) => matchesHost(each, name)) ?? spec.rules?.some(({ host }) => host === name))
+          .map(({ secretName }) => `${metadata.namespace}/${secretName}`),
+      );
   }
 
-  *#forward(request: HttpRequest, remote: string): Task<HttpResponse> {
+  /** A secret whose certificate is for another name is ignored. */
+  #certificateFor = (name: string): KeyPair | undefined =>
+    this.#secretsFor(name)
+      .map((key) => keyPairOf(this.#secrets.get(key)))
+      .find((pair) => pair !== undefined && coversName(pair.certificate, name));
+
+  *#forward(request: HttpRequest, remote: string, scheme: string): Task<HttpResponse> {
     this.#routes ??= computeRoutes(this.#ingresses.list().filter(this.#isOurs));
     const name = request.headers['host'] ?? '';
     const route = findRoute(this.#routes, name, request.path);
     const startedMs = this.#host.clock.nowMs();
-    const [upstream, response] = route === undefined ? ['-', errorPage(404, 'Not Found')] : yield* this.#ask(route, request, remote);
+    const [upstream, response] = route === undefined ? ['-', errorPage(404)] : yield* this.#ask(route, request, remote, scheme);
     const tookS = ((this.#host.clock.nowMs() - startedMs) / 1000).toFixed(3);
     const client = remote.slice(0, remote.lastIndexOf(':'));
     this.#host.output.write(
@@ -148,45 +152,13 @@ class Controller {
     return response;
   }
 
-  *#ask(route: Route, request: HttpRequest, remote: string): Task<readonly [upstream: string, response: HttpResponse]> {
-    const endpoints = this.#endpointsOf(route);
-    if (endpoints.length === 0) return ['-', errorPage(503, 'Service Temporarily Unavailable')];
-    const key = `${route.namespace}/${route.backend.service?.name ?? ''}`;
-    const turn = this.#turns.get(key) ?? 0;
-    this.#turns.set(key, turn + 1);
-    const endpoint = endpoints[turn % endpoints.length] as string;
-    const client = new HttpClient(this.#host, endpoint, { family: 'data', timeoutMs: 60_000, dialTimeoutMs: 5000 });
-    const address = remote.slice(0, remote.lastIndexOf(':'));
-    try {
-      const { method, query, headers, body } = request;
-      const response = yield* client.call({
-        method,
-        path: rewritePath(route, request.path),
-        query,
-        headers: { ...headers, 'x-forwarded-for': address, 'x-real-ip': address, 'x-forwarded-host': headers['host'] ?? '' },
-        body,
-      });
-      return [endpoint, response];
-    } catch (error) {
-      if (!(error instanceof NetworkError)) throw error;
-      return [endpoint, error.code === 'ETIMEDOUT' ? errorPage(504, 'Gateway Time-out') : errorPage(502, 'Bad Gateway')];
-    } finally {
-      client.close();
-    }
-  }
-
-  /** `ip:port` of the ready pods behind a route's service, which are asked directly. */
-  #endpointsOf({ namespace, backend }: Route): readonly string[] {
-    const { name = '', port } = backend.service ?? {};
-    const wanted = this.#services
-      .get(`${namespace}/${name}`)
-      ?.spec.ports?.find((each) => (port?.name === undefined ? each.port === port?.number : each.name === port.name));
-    if (wanted === undefined) return [];
-    return this.#slices.byIndex('service', `${namespace}/${name}`).flatMap((slice) => {
-      const target = slice.ports?.find((each) => (each.name ?? '') === (wanted.name ?? ''))?.port;
-      const ready = (slice.endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false);
-      return target === undefined ? [] : ready.flatMap(({ addresses }) => addresses.map((address) => `${address}:${target}`));
-    });
+  *#ask(route: Route, request: HttpRequest, remote: string, scheme: string): Task<readonly [upstream: string, response: HttpResponse]> {
+    const name = (request.headers['host'] ?? '').replace(/:\d+$/, '');
+    const wantsHttps = this.#secretsFor(name).length > 0 && route.annotations['nginx.ingress.kubernetes.io/ssl-redirect'] !== 'false';
+    if (scheme === 'http' && wantsHttps) return ['-', errorPage(308, { location: `https://${name}${request.path}${queryText(request)}` })];
+    const { service } = route.backend;
+    const changed = { ...request, path: rewritePath(route, request.path), headers: { ...request.headers, 'x-forwarded-proto': scheme } };
+    return yield* this.#proxy.forward(`${route.namespace}/${service?.name}`, service?.port ?? {}, changed, remote);
   }
 
   *#review({ body }: HttpRequest): Task<HttpResponse> {
@@ -206,7 +178,7 @@ class Controller {
 
   /** Ingresses show the addresses of the service that publishes the controller. */
   *#publishAddresses(): Task<void> {
-    const service = this.#services.get(this.#flags.get('publish-service') ?? '');
+    const service = this.#proxy.services.get(this.#flags.get('publish-service') ?? '');
     const balanced = service?.status?.loadBalancer?.ingress ?? [];
     const outside = (service?.spec.externalIPs ?? []).map((ip) => ({ ip }));
     const own = service?.spec.type === 'NodePort' || service?.spec.type === 'ClusterIP' ? [{ ip: service.spec.clusterIP ?? '' }] : [];

@@ -35,7 +35,7 @@ export function computeRoutes(ingresses: readonly Ingress[]): readonly Route[] {
 }
 
 /** A wildcard stands for one label. */
-function matchesHost(pattern: string, host: string): boolean {
+export function matchesHost(pattern: string, host: string): boolean {
   if (pattern === '' || pattern === host) return true;
   return pattern.startsWith('*.') && host.slice(host.indexOf('.')) === pattern.slice(1);
 }

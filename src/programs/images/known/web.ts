@@ -54,7 +54,8 @@ export const web: readonly KnownImage[] = [
     repository: 'docker.io/library/traefik',
     tags: { versions: '1.0..1.7 2.0..2.11 3.0..3.7', flavours: [alpine, 'nanoserver'] },
     megabytes: 50,
-    aliases: ['traefik'],
+    program: 'traefik',
+    programs: ['traefik'],
     newest: '3.6.2',
     server: {
       ports: [80, 8080],

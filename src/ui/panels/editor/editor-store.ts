@@ -4,6 +4,8 @@ import { useStore } from 'zustand';
 import { session } from '../../store/session-client.ts';
 import { terminalStore, type OpenEdit } from '../../store/terminal-store.ts';
 import autoscaling from './examples/autoscaling.yaml?raw';
+import gatewayApi from './examples/gateway-api.yaml?raw';
+import gatewayRoutes from './examples/gateway-routes.yaml?raw';
 import guestbook from './examples/guestbook.yaml?raw';
 import metricsServer from './examples/metrics-server.yaml?raw';
 import nginx from './examples/nginx.yaml?raw';
@@ -46,6 +48,8 @@ export const examples: Readonly<Record<string, string>> = {
   storage,
   'metrics-server': metricsServer,
   autoscaling,
+  'gateway-api': gatewayApi,
+  'gateway-routes': gatewayRoutes,
 };
 
 export const editorStore = createStore<EditorState>(() => ({ file: 'nginx', text: nginx, problems: [], epoch: 0, reveal: undefined }));

@@ -1,0 +1,89 @@
+// Shared by ingress and gateway controllers: forwards HTTP requests straight to the ready pods of a Service, in turn.
+import type { Secret, Service } from '../api/generated/core-v1.ts';
+import type { EndpointSlice } from '../api/generated/discovery-v1.ts';
+import type { ServiceBackendPort } from '../api/generated/networking-v1.ts';
+import { decodeBase64 } from '../api/meta/base64.ts';
+import type { Host } from '../kernel/host.ts';
+import { NetworkError } from '../kernel/network/network-error.ts';
+import type { Task } from '../kernel/task.ts';
+import { HttpClient } from '../wire/http-client.ts';
+import type { HttpRequest, HttpResponse } from '../wire/http.ts';
+import { decodeCertificates, decodePrivateKey, issueCertificate, publicKeyOf } from '../wire/tls-handshake.ts';
+import type { KeyPair } from '../wire/tls.ts';
+import { v1 } from './cloud-controller.ts';
+import type { ApiClient } from './contract.ts';
+import { type RunningInformer, startInformer } from './informer.ts';
+
+/** 502: the pod refused or broke off. 503: no pod is ready. 504: the pod did not answer in time. */
+export type ProxyFailure = 502 | 503 | 504;
+
+interface ProxyOptions {
+  errorPage(status: ProxyFailure): HttpResponse;
+  /** Called when a watch fails. */
+  onError(message: string): void;
+}
+
+export class ServiceProxy {
+  readonly services: RunningInformer<Service>;
+  readonly slices: RunningInformer<EndpointSlice>;
+  readonly #host: Host;
+  readonly #errorPage: ProxyOptions['errorPage'];
+  readonly #turns = new Map<string, number>();
+
+  constructor(host: Host, client: ApiClient, { errorPage, onError }: ProxyOptions) {
+    this.#host = host;
+    this.#errorPage = errorPage;
+    this.services = startInformer<Service>(host, client, v1('services'), { onError });
+    this.slices = startInformer<EndpointSlice>(host, client, v1('endpointslices', 'discovery.k8s.io'), {
+      onError,
+      indexers: { service: ({ metadata }) => [`${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}`] },
+    });
+  }
+
+  /** `service` is `namespace/name`. `remote` (the client) and the returned endpoint are `ip:port`; the latter is `-` if there is none. */
+  *forward(service: string, port: ServiceBackendPort, request: HttpRequest, remote: string): Task<[endpoint: string, HttpResponse]> {
+    const endpoints = this.#endpointsOf(service, port);
+    const turn = this.#turns.get(service) ?? 0;
+    const endpoint = endpoints[turn % endpoints.length];
+    if (endpoint === undefined) return ['-', this.#errorPage(503)];
+    this.#turns.set(service, turn + 1);
+    const client = new HttpClient(this.#host, endpoint, { family: 'data', timeoutMs: 60_000, dialTimeoutMs: 5000 });
+    const address = remote.slice(0, remote.lastIndexOf(':'));
+    const forwarded = { 'x-forwarded-for': address, 'x-real-ip': address, 'x-forwarded-host': request.headers['host'] ?? '' };
+    try {
+      return [endpoint, yield* client.call({ ...request, headers: { ...request.headers, ...forwarded } })];
+    } catch (error) {
+      if (!(error instanceof NetworkError)) throw error;
+      return [endpoint, this.#errorPage(error.code === 'ETIMEDOUT' ? 504 : 502)];
+    } finally {
+      client.close();
+    }
+  }
+
+  #endpointsOf(service: string, { name, number }: ServiceBackendPort): readonly string[] {
+    const wanted = this.services.get(service)?.spec.ports?.find((each) => (name === undefined ? each.port === number : each.name === name));
+    if (wanted === undefined) return [];
+    return this.slices.byIndex('service', service).flatMap((slice) => {
+      const target = slice.ports?.find((each) => (each.name ?? '') === (wanted.name ?? ''))?.port;
+      const ready = (slice.endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false);
+      return target === undefined ? [] : ready.flatMap(({ addresses }) => addresses.map((address) => `${address}:${target}`));
+    });
+  }
+}
+
+/** The certificate and key of a TLS secret; undefined if either is missing or they do not match. */
+export function keyPairOf(secret: Secret | undefined): KeyPair | undefined {
+  const [certificate] = decodeCertificates(decodeBase64(secret?.data?.['tls.crt'] ?? '') ?? '');
+  const privateKey = decodePrivateKey(decodeBase64(secret?.data?.['tls.key'] ?? '') ?? '');
+  return privateKey !== undefined && certificate?.publicKey === publicKeyOf(privateKey) ? { certificate, privateKey } : undefined;
+}
+
+/** The self-signed certificate for hosts that have no secret. It is valid for a year. */
+export function issueDefaultCertificate(host: Host, commonName: string): KeyPair {
+  const notBeforeMs = host.clock.wallMs();
+  return issueCertificate(host.random, { commonName, notBeforeMs, notAfterMs: notBeforeMs + 365 * 86_400_000 });
+}
+
+/** The query of a request with its `?`, or ''. */
+export const queryText = ({ query }: HttpRequest): string =>
+  query.length === 0 ? '' : `?${query.map((pair) => pair.map(encodeURIComponent).join('=')).join('&')}`;
