@@ -15,7 +15,11 @@ export default defineConfig({
   build: {
     target: 'es2023',
     sourcemap: false,
-    rolldownOptions: { checks: { pluginTimings: false } },
+    rolldownOptions: {
+      checks: { pluginTimings: false },
+      // The first paint needs one script instead of two dozen.
+      output: { codeSplitting: { groups: [{ name: 'page', tags: ['$initial'] }] } },
+    },
     // Monaco, loaded when the editor is first touched.
     chunkSizeWarningLimit: 3000,
     manifest: true,

@@ -46,7 +46,7 @@ test('a Service lights its pods, the menu forecasts a fault, and a killed etcd i
   await terrarium.machine('laptop').click();
   await expect(page.locator('[data-inspector]')).toContainText('You type kubectl here');
   await terrarium.machine('w2-k8s').click({ button: 'right' });
-  await expect(page.locator('[data-forecast]')).toHaveText('Without it, Service web keeps 2 of 3 endpoints.');
+  await expect(page.getByRole('menu')).toContainText('Without it, Service web keeps 2 of 3 endpoints.');
   await page.keyboard.press('Escape');
   await terrarium.actAndGoOn('machine:w3-k8s', 'menu.isolate');
   await terrarium.actAndGoOn('machine:w3-k8s', 'menu.plugIn');

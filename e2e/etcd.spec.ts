@@ -9,7 +9,7 @@ async function page(terrarium: Terrarium, name: 'members' | 'messages' | 'keys' 
   await terrarium.panel('etcd');
   await terrarium.page
     .locator('[data-etcd-panel]')
-    .getByRole('button', { name: terrarium.t(`etcd:page.${name}`), exact: true })
+    .getByRole('tab', { name: terrarium.t(`etcd:page.${name}`), exact: true })
     .click();
 }
 const meter = (terrarium: Terrarium) => terrarium.page.locator('[data-majority]');

@@ -101,6 +101,10 @@ export class Terrarium {
       await target.tap();
       // The first tap on a narrow worker only widens it.
       if (!(await this.page.locator('[data-inspecting]').isVisible())) await target.tap();
+      const inspector = this.page.locator('[data-inspector]');
+      await inspector.waitFor();
+      const button = inspector.getByRole('button', { name: this.t(item), exact: true });
+      if (await button.isVisible()) return button.tap();
       await this.page.locator('[data-act]').click();
     } else await target.click({ button: 'right' });
     await this.page.getByRole('menuitem', { name: this.t(item), exact: true }).click();

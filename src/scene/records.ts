@@ -104,6 +104,8 @@ export interface ObjectRecord {
   readonly selector: Readonly<Record<string, string>> | null;
   /** One line in no language, e.g. `3/3`, `ClusterIP 10.96.12.4 80/TCP`. */
   readonly summary: string;
+  /** Only for workloads that keep a number of pods running. */
+  readonly wantedPods?: number | undefined;
   readonly createdMs: number;
 }
 

@@ -65,8 +65,10 @@ export class Frames {
       diff,
       flights: this.freshFlights(live),
       moments: live.scene.takeMoments(),
+      skippedMs: player.skippedMs,
       ...(story === undefined ? {} : { story }),
     };
+    player.skippedMs = undefined;
     for (const output of live.terminals.take()) this.send({ kind: 'terminal', output });
     this.lastRealMs = now;
     const isNews =

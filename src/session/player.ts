@@ -37,6 +37,8 @@ export class Player {
   isBehind = false;
   /** Whether the page may need a new frame. */
   isDirty = true;
+  /** The length of the wait that `nextMoment` has just skipped. The next frame takes it. */
+  skippedMs: number | undefined;
   private factor = 1;
   private goal: Goal | undefined;
   private readonly options: PlayerOptions;
@@ -264,6 +266,7 @@ export class Player {
     this.goal = undefined;
     live.watchedFamily = undefined;
     this.isPlaying = goal.kind === 'moment' && goal.thenPlay;
+    if (goal.kind === 'moment') this.skippedMs = live.nowMs - (goal.untilMs - searchLimitMs);
     if (goal.kind === 'story') {
       if (isMet()) this.told.forward();
       else this.endStory();

@@ -254,6 +254,8 @@ export interface Frame {
   readonly actualSpeed: number;
   readonly diff: SceneDiff;
   readonly flights: readonly Flight[];
+  /** Set in the frame that ends "Skip the wait": the virtual time that was skipped. */
+  readonly skippedMs?: number | undefined;
   readonly moments: readonly Moment[];
   /** The story that is told, when it or its place has changed since the last frame; null: none any more. */
   readonly story?: ShownStory | null;

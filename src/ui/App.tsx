@@ -10,15 +10,19 @@ import { DesktopPage } from './layout/DesktopPage.tsx';
 import { PhonePage } from './layout/PhonePage.tsx';
 import { useRun } from './store/run-store.ts';
 import { useView } from './store/view-store.ts';
-import { BreakMenu } from './story/BreakMenu.tsx';
 
 const EmbedApp = lazy(() => import('./embed/EmbedApp.tsx').then((module) => ({ default: module.EmbedApp })));
-const ClassDialog = lazy(() => import('./panels/class/ClassDialog.tsx').then((module) => ({ default: module.ClassDialog })));
-const QuestionsDialog = lazy(() =>
-  import('./panels/questions/QuestionsDialog.tsx').then((module) => ({ default: module.QuestionsDialog })),
-);
-const HelpDialog = lazy(() => import('./layout/HelpDialog.tsx').then((module) => ({ default: module.HelpDialog })));
+const dialogs = {
+  break: lazy(() => import('./story/BreakMenu.tsx').then((module) => ({ default: module.BreakMenu }))),
+  class: lazy(() => import('./panels/class/ClassDialog.tsx').then((module) => ({ default: module.ClassDialog }))),
+  help: lazy(() => import('./layout/HelpDialog.tsx').then((module) => ({ default: module.HelpDialog }))),
+  providers: lazy(() => import('./panels/providers/ProvidersDialog.tsx').then((module) => ({ default: module.ProvidersDialog }))),
+  questions: lazy(() => import('./panels/questions/QuestionsDialog.tsx').then((module) => ({ default: module.QuestionsDialog }))),
+};
 
+// Created once, so that a change of speed or dialog does not render the whole page again.
+const desktop = <DesktopPage />;
+const phone = <PhonePage />;
 const wide = matchMedia('(min-width: 900px)');
 
 export function App() {
@@ -31,22 +35,15 @@ export function App() {
   );
   const state = useRun((run) => (run.isRecorded ? 'recorded' : run.phase));
   const speed = useRun((run) => run.speed);
-  const dialog = useView((view) => view.dialog);
-  const help = useView((view) => view.help);
-  const breaking = useView((view) => view.breaking);
+  const Dialog = useView((view) => view.dialog && dialogs[view.dialog]);
   useEffect(() => (embedOptions === undefined ? listenToKeys() : undefined), []);
-  const page = isWide ? <DesktopPage /> : <PhonePage />;
+  const page = isWide ? desktop : phone;
   return (
     <>
       <div style={{ display: 'contents' }} data-run={state} data-speed={speed}>
         <Boundary fallback={<Broken />}>{embedOptions === undefined ? page : <EmbedApp options={embedOptions} page={page} />}</Boundary>
       </div>
-      <Suspense fallback={null}>
-        {dialog === 'class' && <ClassDialog />}
-        {dialog === 'questions' && <QuestionsDialog />}
-        {help && <HelpDialog />}
-        {breaking && isWide && <BreakMenu />}
-      </Suspense>
+      <Suspense fallback={null}>{Dialog && <Dialog />}</Suspense>
       <Notices />
       <Transcript />
     </>

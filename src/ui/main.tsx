@@ -1,23 +1,23 @@
 // The page's first script: the simulation starts before anything is drawn, and the first paint shows the cluster as the build recorded it.
 import './design/base.css';
+import { startTransition } from 'react';
 import { createRoot } from 'react-dom/client';
 import { App } from './App.tsx';
 import { embedOptions } from './embed/options.ts';
 import { followLessonLinks } from './panels/lesson/follow-links.ts';
-import { continueAfterReload } from './panels/lesson/lesson-store.ts';
 import { followAddress, openingRun } from './store/opening.ts';
 import { startTexts } from './i18n/i18n.ts';
 import { namesScene } from './store/address.ts';
 import { showProblem } from './store/notices.ts';
 import { keepOffline } from './store/offline.ts';
 import { viewStore } from './store/view-store.ts';
-import { openAddress } from './store/open-address.ts';
 import { startRun } from './store/boot.ts';
 import { isJoined, joinApiProxy } from './store/api-proxy.ts';
 import { showFirstScene } from './store/first-scene.ts';
 import { keepPlace, returnToPlace } from './store/place.ts';
 import { runStore } from './store/run-store.ts';
 import { connect, session, workerPort } from './store/session-client.ts';
+import { lessonStore } from './panels/lesson/lesson-state.ts';
 
 const texts = startTexts();
 
@@ -30,16 +30,22 @@ async function start(): Promise<void> {
     return;
   }
   const { run, options } = await opening;
-  keepPlace();
   const isPlain = location.hash === '' && location.search === '';
-  if (isPlain && (continueAfterReload() || returnToPlace())) return;
+  await keepPlace();
+  if (isPlain && ((await returnToLesson()) || (await returnToPlace()))) return;
   if (options.untilMs === undefined) void showFirstScene(run);
   if (!namesScene) return startRun(run, options);
   await texts;
-  await openAddress({ run, options }).catch((error: Error) => {
+  const { openAddress } = await import('./store/open-address.ts');
+  void openAddress({ run, options }).catch((error: Error) => {
     showProblem(error.message);
     startRun(run, options);
   });
+}
+
+async function returnToLesson(): Promise<boolean> {
+  if (lessonStore.getState().progress.current === '') return false;
+  return (await import('./panels/lesson/lesson-store.ts')).continueAfterReload();
 }
 
 function stopWhenHidden(): void {
@@ -74,8 +80,9 @@ function showHandedInReport(): void {
   if (location.hash.startsWith('#report=')) viewStore.setState({ dialog: 'class' });
 }
 
+// The page appears after its run was requested, so that no press comes before the run.
+const started = embedOptions === undefined ? start() : undefined;
 if (embedOptions === undefined) {
-  void start();
   followAddress(({ run, options }) => startRun(run, options));
   stopWhenHidden();
   joinApiProxy();
@@ -84,9 +91,10 @@ if (embedOptions === undefined) {
   addEventListener('hashchange', showHandedInReport);
   void keepOffline();
 }
-void texts.then(() => {
+void Promise.all([texts, started]).finally(() => {
   const root = document.getElementById('root');
-  if (root !== null) createRoot(root).render(<App />);
+  // In a transition React renders in short slices.
+  if (root !== null) startTransition(() => createRoot(root).render(<App />));
   if (embedOptions === undefined) followLessonLinks();
   // Type faces come last: the system's serve until then.
   const load = () => void import('./design/fonts.ts');

@@ -7,7 +7,7 @@ import type { KeyStore } from '../key-store.ts';
 import type { NodeRecord } from '../records.ts';
 import { podRecord, requestsOf, resourcesOf, type Requests } from './pods.ts';
 import { parseKey, type KeyParts, type Stored, type StoredNode, type StoredPod } from './stored-object.ts';
-import { selectorOf, summaryOf } from './summary.ts';
+import { selectorOf, summaryOf, wantedPodsOf } from './summary.ts';
 
 interface Placed extends Requests {
   readonly node: string;
@@ -97,6 +97,7 @@ export class StoreFold {
       labels: meta.labels ?? noLabels,
       selector: selectorOf(object),
       summary: summaryOf(object),
+      wantedPods: wantedPodsOf(object),
       createdMs: (parseTime(meta.creationTimestamp) ?? context.epochMs) - context.epochMs,
     });
   }

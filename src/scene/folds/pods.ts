@@ -119,7 +119,7 @@ const healthyStatuses = new Set([
 
 function markOf(pod: StoredPod, status: string, ready: boolean): PodRecord['mark'] {
   const phase = pod.status?.phase;
-  if (pod.metadata?.deletionTimestamp !== undefined && phase !== 'Failed' && phase !== 'Succeeded') return 'terminating';
+  if (pod.metadata?.deletionTimestamp !== undefined) return 'terminating';
   if (phase === 'Succeeded' || status === 'Completed') return 'done';
   if (phase === 'Failed') return 'failing';
   if (!healthyStatuses.has(status) && !/^Init:\d/.test(status)) return 'failing';

@@ -18,6 +18,15 @@ function list(value: unknown): readonly Fields[] {
   return Array.isArray(value) ? value.map(fields) : [];
 }
 
+const replicated = new Set(['Deployment', 'StatefulSet', 'ReplicationController', 'ReplicaSet']);
+
+/** The number of pods that a workload keeps running, or undefined for any other object. */
+export function wantedPodsOf(object: Stored): number | undefined {
+  const { spec, status } = fields(object);
+  if (object.kind === 'DaemonSet') return number(fields(status)['desiredNumberScheduled']);
+  return replicated.has(object.kind ?? '') ? number(fields(spec)['replicas'] ?? 1) : undefined;
+}
+
 export function summaryOf(object: Stored): string {
   const { spec, status, data, subsets, endpoints, rules, subjects, roleRef } = object as unknown as Readonly<Record<string, unknown>>;
   const want = fields(spec);

@@ -264,13 +264,13 @@ function Picture({ quiet = false, clear = nothingCovered, scale = 1 }: CanvasPro
         >
           <ViewportPortal>
             <WireLayer />
+            <DotLayer />
             <PodTiles />
             {layout.isPhone && <PhonePager turnTo={turnTo} />}
             <LetterLayer />
           </ViewportPortal>
         </ReactFlow>
         <PodLayer />
-        <DotLayer />
         {!quiet && <CutLayer />}
         {!quiet && !layout.isPhone && <CanvasTools />}
         <HoverCard />

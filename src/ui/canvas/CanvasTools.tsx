@@ -1,5 +1,4 @@
 // The canvas buttons: choose layers, draw a cut, heal, partition the selected machines, and fit the view.
-import { useEffect, useState } from 'react';
 import { Eye, HeartPulse, Maximize, Scissors, X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { Button, IconButton } from '../design/Button.tsx';
@@ -8,6 +7,7 @@ import { useScene } from '../store/scene-store.ts';
 import { useStory } from '../store/story-store.ts';
 import { useView, viewStore } from '../store/view-store.ts';
 import { shownStore, useShown } from './shown.ts';
+import { MenuButton } from '../design/MenuButton.tsx';
 import css from './canvas.module.css';
 
 export function CanvasTools() {
@@ -67,35 +67,12 @@ const kinds = ['messages', 'addresses', 'capacity', 'outside'] as const;
 function ShowMenu() {
   const { t } = useTranslation('picture');
   const shown = useShown((all) => all);
-  const [isOpen, setOpen] = useState(false);
-  useEffect(() => {
-    if (!isOpen) return undefined;
-    const close = (event: Event) => {
-      if (event instanceof KeyboardEvent ? event.code === 'Escape' : !(event.target as Element).closest('[data-show-menu]')) setOpen(false);
-    };
-    window.addEventListener('keydown', close);
-    window.addEventListener('pointerdown', close);
-    return () => {
-      window.removeEventListener('keydown', close);
-      window.removeEventListener('pointerdown', close);
-    };
-  }, [isOpen]);
+  const items = () =>
+    kinds.map((kind) => ({ label: t(`show.${kind}`), isChecked: shown[kind], run: () => shownStore.setState({ [kind]: !shown[kind] }) }));
   return (
-    <div className={css.show} data-show-menu>
-      <Button aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-        <Eye size={15} />
-        {t('show.title')}
-      </Button>
-      {isOpen && (
-        <div className={css.showList} role="group" aria-label={t('show.title')}>
-          {kinds.map((kind) => (
-            <label key={kind}>
-              <input type="checkbox" checked={shown[kind]} onChange={() => shownStore.setState({ [kind]: !shown[kind] })} />
-              {t(`show.${kind}`)}
-            </label>
-          ))}
-        </div>
-      )}
-    </div>
+    <MenuButton label={t('show.title')} items={items}>
+      <Eye size={15} />
+      {t('show.title')}
+    </MenuButton>
   );
 }

@@ -1,5 +1,5 @@
 // Draws a story step's letters (labelled messages) in lanes that are free of text. A lost one stops at the cut.
-import { useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { podThing, type Letter } from '../../scene/story/story.ts';
 import { useSay } from '../i18n/say.ts';
 import { letterMs } from '../store/presentation.ts';
@@ -43,36 +43,44 @@ function Travelling({ letter, at, of }: { readonly letter: Letter; readonly at: 
   const say = useSay();
   const layout = useGraphLayout();
   const pill = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => {
-    const element = pill.current;
-    if (element === null) return undefined;
-    const { offsetWidth, offsetHeight } = element;
-    const way = wayOf(layout, letter);
-    const end = letter.lost ? partUntilCut(layout, way, offsetWidth / 2 + 8) : 1;
-    const steps = 24;
-    const frames = Array.from({ length: steps + 1 }, (_, step) => {
-      const time = step / steps;
-      const { x, y } = along(way, end * eased(time));
-      const inside = Math.min(layout.width - offsetWidth / 2, Math.max(offsetWidth / 2, x));
-      const isAtEnd = time < 0.08 || (time > 0.92 && !letter.lost);
-      return {
-        offset: letter.lost ? time * 0.7 : time,
-        transform: `translate(${inside - offsetWidth / 2}px,${y - offsetHeight / 2}px) scale(${isAtEnd ? 0.6 : 1})`,
-        opacity: time === 0 || (time === 1 && !letter.lost) ? 0 : 1,
-      };
+  useEffect(() => {
+    let flight: Animation | undefined;
+    // Measuring the letter forces a layout, so it waits for the next frame.
+    const frame = requestAnimationFrame(() => {
+      if (pill.current !== null) flight = fly(pill.current, letter, layout, at * Math.min(apartMs, letterMs / 3 / of));
     });
-    const last = frames.at(-1);
-    const fall =
-      letter.lost && last !== undefined ? [{ offset: 1, transform: `${last.transform} translateY(34px) rotate(14deg)`, opacity: 0 }] : [];
-    const wait = at * Math.min(apartMs, letterMs / 3 / of);
-    const flight = element.animate([...frames, ...fall], { duration: letterMs - wait, delay: wait, fill: 'both' });
-    return () => flight.cancel();
+    return () => {
+      cancelAnimationFrame(frame);
+      flight?.cancel();
+    };
   }, [letter, layout, at, of]);
   return (
     <div ref={pill} className={css.letter} data-letter data-lost={letter.lost}>
       {say(letter.text)}
     </div>
   );
+}
+
+function fly(element: HTMLElement, letter: Letter, layout: Layout, delayMs: number): Animation {
+  const { offsetWidth, offsetHeight } = element;
+  const way = wayOf(layout, letter);
+  const end = letter.lost ? partUntilCut(layout, way, offsetWidth / 2 + 8) : 1;
+  const steps = 24;
+  const frames = Array.from({ length: steps + 1 }, (_, step) => {
+    const time = step / steps;
+    const { x, y } = along(way, end * eased(time));
+    const inside = Math.min(layout.width - offsetWidth / 2, Math.max(offsetWidth / 2, x));
+    const isAtEnd = time < 0.08 || (time > 0.92 && !letter.lost);
+    return {
+      offset: letter.lost ? time * 0.7 : time,
+      transform: `translate(${inside - offsetWidth / 2}px,${y - offsetHeight / 2}px) scale(${isAtEnd ? 0.6 : 1})`,
+      opacity: time === 0 || (time === 1 && !letter.lost) ? 0 : 1,
+    };
+  });
+  const last = frames.at(-1);
+  const fall =
+    letter.lost && last !== undefined ? [{ offset: 1, transform: `${last.transform} translateY(34px) rotate(14deg)`, opacity: 0 }] : [];
+  return element.animate([...frames, ...fall], { duration: letterMs - delayMs, delay: delayMs, fill: 'both' });
 }
 
 const eased = (part: number) => (part < 0.5 ? 4 * part ** 3 : 1 - (-2 * part + 2) ** 3 / 2);

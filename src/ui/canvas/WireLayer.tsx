@@ -7,6 +7,7 @@ import { useView } from '../store/view-store.ts';
 import { useGraphLayout } from './layout-context.ts';
 import { cutSide, partsTheCluster } from './looks.ts';
 import { along, cutLines, letterWay, portOf, wiresOf, type Point } from './routes.ts';
+import { selects } from '../../scene/impact.ts';
 import css from './canvas.module.css';
 
 /** The fault that holds between two machines, if one does. */
@@ -71,11 +72,32 @@ export const WireLayer = memo(function WireLayer() {
         const before = ports[at - 1];
         return before === undefined ? null : <path key={at} d={toPath(letterWay(layout, before, port))} className={css.way} />;
       })}
+      {selected?.startsWith('object:/services/') === true && <ServiceWays id={selected} />}
       {cuts.map(([a, b]) => (
         <path key={`${a.x} ${a.y} ${b.x} ${b.y}`} d={toPath([a, b])} className={css.cutLine} />
       ))}
     </svg>
   );
 });
+
+/** Draws a Service's address as one line below the nodes, with a branch to each node that has a ready pod of it. */
+function ServiceWays({ id }: { readonly id: string }) {
+  const { boxes } = useGraphLayout();
+  const service = useScene((scene) => scene.objects.get(id));
+  const podsByNode = useScene((scene) => scene.podsByNode);
+  const ends = [...boxes.values()]
+    .filter(({ name }) => podsByNode.get(name)?.some((pod) => pod.mark === 'ready' && selects(service, pod)))
+    .map(({ x, y, w, h }) => ({ x: x + w / 2, y: y + h }));
+  const y = Math.max(0, ...ends.map((end) => end.y)) + 10;
+  if (ends.length === 0) return null;
+  return (
+    <g className={css.way} data-service-way>
+      <path d={ends.map((end) => toPath([{ x: 12, y }, { x: end.x, y }, end])).join('')} />
+      <text x={12} y={y + 18}>
+        {service?.summary}
+      </text>
+    </g>
+  );
+}
 
 const toPath = (points: readonly Point[]) => points.map(({ x, y }, at) => `${at === 0 ? 'M' : 'L'}${x} ${y}`).join('');

@@ -61,10 +61,10 @@ export function ownerOf(pod: PodRecord): string {
 export const isSystem = (pod: PodRecord) => pod.namespace === 'kube-system' || pod.namespace.startsWith('calico');
 const colours = 6;
 const known = new Map<string, number>();
-/** The name of the colour of a pod's owner. Owners have them in the order in which they appear. */
+/** Owners get their colours in the order in which they appear. Each ReplicaSet has its own, so a rollout shows old and new pods. */
 function ownerColour(pod: PodRecord): string {
   if (isSystem(pod)) return 'owner-system';
-  const owner = `${pod.namespace}/${ownerOf(pod)}`;
+  const owner = `${pod.namespace}/${pod.owner?.name ?? pod.name}`;
   let number = known.get(owner);
   if (number === undefined) known.set(owner, (number = known.size));
   return `owner-${number % colours}`;

@@ -1,11 +1,18 @@
-// The sections of a dialog. Only the chosen one is mounted.
+// The sections of a dialog or panel. Only the chosen one is mounted.
 import type { ReactNode } from 'react';
 import { Tabs } from 'radix-ui';
 import css from './field.module.css';
 
-export function DialogTabs({ tabs, first = 0 }: { readonly tabs: readonly { title: string; body: ReactNode }[]; readonly first?: number }) {
+interface TabsProps {
+  readonly tabs: readonly { title: string; body: ReactNode }[];
+  readonly first?: number;
+  /** Smaller type, for the inspector and drawers. */
+  readonly isCompact?: boolean;
+}
+
+export function DialogTabs({ tabs, first = 0, isCompact = false }: TabsProps) {
   return (
-    <Tabs.Root defaultValue={String(first)}>
+    <Tabs.Root defaultValue={String(first)} className={isCompact ? css.compact : undefined}>
       <Tabs.List className={css.tabs}>
         {tabs.map(({ title }, at) => (
           <Tabs.Trigger key={title} value={String(at)}>

@@ -1,26 +1,23 @@
-// Korean and English are equals: each is one chunk, loaded when first needed, and switched in place while the run goes on.
+// Korean and English are equals. Both are in the first chunk, so the first paint waits for no further request.
 import i18next from 'i18next';
 import { initReactI18next } from 'react-i18next';
 import { actionTexts } from '../../actions/actions.ts';
 import { addFormats } from './particles.ts';
 import { settingsStore, type Language } from '../store/settings.ts';
 
-type Texts = Record<string, Record<string, unknown>>;
+/** Each file `<language>/<namespace>.json` is one namespace. */
+const files = import.meta.glob<Record<string, unknown>>('./*/*.json', { eager: true, import: 'default' });
 
-async function load(language: Language): Promise<Texts> {
-  const { texts } = language === 'ko' ? await import('./ko/index.ts') : await import('./en/index.ts');
-  const byNamespace: Texts = {};
-  for (const [path, text] of Object.entries(texts)) byNamespace[path.replace(/^\.\/|\.json$/g, '')] = text;
-  byNamespace['hops'] = { ...byNamespace['hops'], ...actionTexts(language) };
-  return byNamespace;
+function textsOf(language: Language) {
+  const own = Object.entries(files).filter(([path]) => path.startsWith(`./${language}/`));
+  const namespaces = Object.fromEntries(own.map(([path, texts]) => [path.replace(/^.*\/|\.json$/g, ''), texts]));
+  return { ...namespaces, hops: { ...namespaces['hops'], ...actionTexts(language) } };
 }
 
 export async function startTexts(): Promise<void> {
-  const language = settingsStore.getState().language;
-  const texts = await load(language);
   await i18next.use(initReactI18next).init({
-    lng: language,
-    resources: { [language]: texts },
+    lng: settingsStore.getState().language,
+    resources: { en: textsOf('en'), ko: textsOf('ko') },
     defaultNS: 'ui',
     fallbackLng: false,
     returnNull: false,
@@ -31,9 +28,6 @@ export async function startTexts(): Promise<void> {
 }
 
 export async function setLanguage(language: Language): Promise<void> {
-  if (!i18next.hasResourceBundle(language, 'ui')) {
-    for (const [namespace, text] of Object.entries(await load(language))) i18next.addResourceBundle(language, namespace, text);
-  }
   await i18next.changeLanguage(language);
   document.documentElement.lang = language;
   settingsStore.setState({ language });

@@ -82,7 +82,7 @@ function act(code: string, shift: boolean, onButton: boolean): boolean {
       return true;
     case 'Slash':
       if (!shift) return false;
-      viewStore.setState({ help: true });
+      viewStore.setState({ dialog: 'help' });
       return true;
     default:
       return false;

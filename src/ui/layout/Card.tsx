@@ -3,7 +3,7 @@ import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStory } from '../store/story-store.ts';
 import { useView } from '../store/view-store.ts';
-import { useLesson } from '../panels/lesson/lesson-store.ts';
+import { useLesson } from '../panels/lesson/lesson-state.ts';
 import { PlayCard } from '../story/PlayCard.tsx';
 import { StoryCard } from '../story/StoryCard.tsx';
 import { Welcome } from '../story/Welcome.tsx';

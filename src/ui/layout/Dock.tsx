@@ -2,9 +2,10 @@
 import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Boundary } from '../design/Boundary.tsx';
-import { Button } from '../design/Button.tsx';
+import { Button, IconButton } from '../design/Button.tsx';
 import { closeDrawer, openDrawer, useView, type Drawer } from '../store/view-store.ts';
 import { showPanel } from './show-panel.ts';
+import { X } from 'lucide-react';
 import css from './page.module.css';
 
 const terminal = () => import('../panels/terminal/TerminalPanel.tsx').then((module) => ({ default: module.TerminalPanel }));
@@ -62,6 +63,12 @@ export function Drawers() {
     <div className={css.drawer}>
       {open.map((name) => (
         <section key={name} aria-label={t(`dock.${name}`)} data-drawer={name}>
+          <div className={css.drawerTitle}>
+            {t(`dock.${name}`)}
+            <IconButton label={t('inspector.close')} onClick={() => closeDrawer(name)}>
+              <X size={15} />
+            </IconButton>
+          </div>
           <DrawerBody name={name} />
         </section>
       ))}

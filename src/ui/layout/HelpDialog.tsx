@@ -1,7 +1,7 @@
 // Keys and marks on one card. A lazily loaded chunk.
 import { useTranslation } from 'react-i18next';
 import { DialogFrame } from '../design/DialogFrame.tsx';
-import { viewStore } from '../store/view-store.ts';
+import { closeDialog } from '../store/view-store.ts';
 import css from './help.module.css';
 
 const keys = [
@@ -24,7 +24,7 @@ const keys = [
 export function HelpDialog() {
   const { t } = useTranslation();
   return (
-    <DialogFrame title={t('header.help')} closeLabel={t('help.close')} close={() => viewStore.setState({ help: false })} wide>
+    <DialogFrame title={t('header.help')} closeLabel={t('help.close')} close={closeDialog} wide>
       <div className={css.columns}>
         <section>
           <h3>{t('help.title')}</h3>

@@ -16,7 +16,7 @@ export function Notices() {
     <div className={css.notices} role="alert">
       <UpdateNotice />
       {notices.map((notice) => (
-        <div key={notice.id} className={css.notice}>
+        <div key={notice.id} className={css.notice} data-problem={notice.isProblem}>
           <span>{notice.text}</span>
           <IconButton label={t('notice.close')} onClick={() => dismiss(notice.id)}>
             <X size={14} />

@@ -1,7 +1,7 @@
 // Banners for a replay in progress and for viewing the past.
 import { useTranslation } from 'react-i18next';
 import { clock } from '../i18n/format.ts';
-import { useLesson } from '../panels/lesson/lesson-store.ts';
+import { useLesson } from '../panels/lesson/lesson-state.ts';
 import { useRun } from '../store/run-store.ts';
 import { useStory } from '../store/story-store.ts';
 import css from './page.module.css';

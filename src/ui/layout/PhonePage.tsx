@@ -1,11 +1,11 @@
 // Below 900 px, for a thumb: the picture with its subtitle, or one tool, and five tabs at the foot.
+import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Canvas } from '../canvas/Canvas.tsx';
 import { Button } from '../design/Button.tsx';
 import { ShareButton } from '../panels/share/ShareButton.tsx';
 import { useStory } from '../store/story-store.ts';
 import { useView, viewStore, type Drawer, type PhoneTab } from '../store/view-store.ts';
-import { BreakList } from '../story/BreakMenu.tsx';
 import { Subtitle } from '../story/Subtitle.tsx';
 import { Card } from './Card.tsx';
 import { DrawerBody } from './Dock.tsx';
@@ -13,8 +13,10 @@ import { Inspector } from './Inspector.tsx';
 import { Past } from './Past.tsx';
 import { TimeBar } from './TimeBar.tsx';
 import { TopBar } from './TopBar.tsx';
-import { useLesson } from '../panels/lesson/lesson-store.ts';
+import { useLesson } from '../panels/lesson/lesson-state.ts';
 import css from './page.module.css';
+
+const BreakList = lazy(() => import('../story/BreakMenu.tsx').then((module) => ({ default: module.BreakList })));
 
 const tabs: readonly PhoneTab[] = ['story', 'terminal', 'yaml', 'break', 'more'];
 
@@ -30,7 +32,7 @@ export function PhonePage() {
       <div className={css.body} data-tab={tab}>
         {tab === 'story' && <StoryTab />}
         {(tab === 'terminal' || tab === 'yaml') && <DrawerBody name={tab} />}
-        {tab === 'break' && <BreakList />}
+        <Suspense fallback={null}>{tab === 'break' && <BreakList />}</Suspense>
         {tab === 'more' && <More />}
       </div>
       {tab === 'story' && !isTold && !isInLesson && <TimeBar compact />}

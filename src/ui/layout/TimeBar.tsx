@@ -1,7 +1,6 @@
 // The time bar: play and pause, clock, marks, skip, speed and undo. Only undo changes the cluster.
 import { useMemo } from 'react';
 import { Pause, Play } from 'lucide-react';
-import { DropdownMenu } from 'radix-ui';
 import { useTranslation } from 'react-i18next';
 import type { Moment } from '../../session/protocol.ts';
 import { Button } from '../design/Button.tsx';
@@ -13,6 +12,7 @@ import { session } from '../store/session-client.ts';
 import { useStory } from '../store/story-store.ts';
 import { axisFor, type Axis } from '../timeline/axis.ts';
 import { closeDrawer, openDrawer, useView } from '../store/view-store.ts';
+import { MenuButton } from '../design/MenuButton.tsx';
 import css from './page.module.css';
 
 export function TimeBar({ compact = false }: { readonly compact?: boolean }) {
@@ -36,12 +36,7 @@ export function TimeBar({ compact = false }: { readonly compact?: boolean }) {
           {t('time.now')}
         </Button>
       ) : (
-        <Button
-          onClick={() => session.control({ control: 'next-moment' })}
-
-          title={t('time.skipLong')}
-          data-skip
-        >
+        <Button onClick={() => session.control({ control: 'next-moment' })} title={t('time.skipLong')} data-skip>
           {t('time.skip')}
         </Button>
       )}
@@ -54,7 +49,6 @@ export function TimeBar({ compact = false }: { readonly compact?: boolean }) {
       <Button
         onClick={() => session.control({ control: 'undo' })}
         disabled={inputs === 0}
-
         title={`${t('time.undoLong')} (Ctrl Z)`}
         data-undo
       >
@@ -76,25 +70,11 @@ function Clock() {
 function Speed() {
   const { t } = useTranslation('page');
   const speed = useRun((run) => run.speed);
+  const items = () => speeds.map((one) => ({ label: speedText(one), isChecked: one === speed, run: () => setSpeed(one) }));
   return (
-    <DropdownMenu.Root modal={false}>
-      <DropdownMenu.Trigger asChild>
-        <Button aria-label={t('time.speed', { speed: speedText(speed) })} title={t('time.speed', { speed: speedText(speed) })} data-speed>
-          {speedText(speed)}
-        </Button>
-      </DropdownMenu.Trigger>
-      <DropdownMenu.Portal>
-        <DropdownMenu.Content className={css.menu} align="end" sideOffset={6}>
-          <DropdownMenu.RadioGroup value={String(speed)} onValueChange={(value) => setSpeed(Number(value))}>
-            {speeds.map((one) => (
-              <DropdownMenu.RadioItem key={one} className={css.item} value={String(one)}>
-                {speedText(one)}
-              </DropdownMenu.RadioItem>
-            ))}
-          </DropdownMenu.RadioGroup>
-        </DropdownMenu.Content>
-      </DropdownMenu.Portal>
-    </DropdownMenu.Root>
+    <MenuButton label={t('time.speed', { speed: speedText(speed) })} items={items} data-speed>
+      {speedText(speed)}
+    </MenuButton>
   );
 }
 

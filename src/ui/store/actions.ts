@@ -2,7 +2,7 @@
 import type { Command, InFlightMessage } from '../../session/protocol.ts';
 import type { FaultRecord, PodRecord } from '../../scene/records.ts';
 import type { Offer } from '../../scene/story/story.ts';
-import { scene } from './scene-store.ts';
+import { containerProcess, scene } from './scene-store.ts';
 import { session, type Accepted } from './session-client.ts';
 import { storyStore } from './story-store.ts';
 import { showNote, type OpenEdit } from './terminal-store.ts';
@@ -128,16 +128,7 @@ export function deletePod(pod: PodRecord): void {
   void runAndTell(`kubectl delete pod ${pod.name} -n ${pod.namespace} --wait=false`);
 }
 export function killContainer(pod: PodRecord, container: string): void {
-  const processes = scene.store.getState().processesByMachine.get(pod.node) ?? [];
-  const process = processes.find(
-    (one) =>
-      one.state === 'running' &&
-      (one.pod === pod.id ||
-        one.pod === pod.uid ||
-        one.name === `${container}/${pod.name}` ||
-        (one.pod !== null && one.pod.endsWith(pod.name))) &&
-      (one.name.startsWith(`${container}/`) || one.name === container || (one.pod !== null && one.program !== 'pause')),
-  );
+  const process = containerProcess(scene.store.getState(), pod, container);
   if (process !== undefined)
     inject(
       { do: 'kill', machine: pod.node, process: process.name },

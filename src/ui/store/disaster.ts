@@ -11,7 +11,7 @@ import { viewStore } from './view-store.ts';
 
 export async function startDisaster(disaster: Disaster): Promise<void> {
   const own = viewStore.getState().ownCluster ?? { run: await session.query<Run>({ query: 'run' }), atMs: runStore.getState().endMs };
-  viewStore.setState({ breaking: false, card: 'play', cardFolded: false, phoneTab: 'story', ownCluster: own });
+  viewStore.setState({ dialog: undefined, card: 'play', cardFolded: false, phoneTab: 'story', ownCluster: own });
   await playDisaster(disaster);
 }
 

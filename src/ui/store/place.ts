@@ -1,6 +1,5 @@
 // Where the reader is, kept on this device: the run, the moment, and the step of the story that is told. A reload, or a visit tomorrow,
 // goes on from there. Nothing is kept for an embed, nor for a cluster to which nothing was done.
-import { decodeLink, encodeLink } from '../../session/link.ts';
 import type { Run } from '../../session/protocol.ts';
 import { embedOptions } from '../embed/options.ts';
 import { startRun } from './boot.ts';
@@ -10,16 +9,19 @@ import { storyStore } from './story-store.ts';
 import { tell } from './telling.ts';
 import { viewStore } from './view-store.ts';
 
+/** A first visit has nothing to read, so it does not load the link format. */
+const loadLinks = () => import('../../session/link.ts');
 const key = 'terrarium.place';
 const everyMs = 4000;
 /** Longer ones cannot be read back (`session/link.ts`). */
 const mostCharacters = 190_000;
 
 /** Saves the place now and then, while something has been done to the cluster. */
-export function keepPlace(): void {
+export async function keepPlace(): Promise<void> {
   if (embedOptions !== undefined) return;
   // The reader's own cluster still waits behind the lesson or disaster that is restored.
-  const own = decodeLink(readPlace()?.ownLink ?? '').value;
+  const kept = readPlace();
+  const own = kept && (await loadLinks()).decodeLink(kept.ownLink).value;
   if (own !== undefined) viewStore.setState({ ownCluster: { run: own.run, atMs: own.momentMs ?? 0 } });
   let saved = '';
   const save = async (): Promise<void> => {
@@ -29,6 +31,7 @@ export function keepPlace(): void {
     if (inputs === 0 && ownCluster === undefined) return forgetPlace();
     const { told } = storyStore.getState();
     const run = await session.query<Run>({ query: 'run' });
+    const { encodeLink } = await loadLinks();
     const place = JSON.stringify({
       link: encodeLink({ run, momentMs: endMs }),
       ownLink: ownCluster && encodeLink({ run: ownCluster.run, momentMs: ownCluster.atMs }),
@@ -53,10 +56,10 @@ export function keepPlace(): void {
 }
 
 /** Goes on where the reader was; false when nothing was kept, or nothing that can be read. */
-export function returnToPlace(): boolean {
+export async function returnToPlace(): Promise<boolean> {
   const place = readPlace();
   if (place === undefined) return false;
-  const { value } = decodeLink(place.link);
+  const { value } = (await loadLinks()).decodeLink(place.link);
   if (value === undefined) return false;
   viewStore.setState({ card: 'play' });
   startRun(value.run, { untilMs: value.momentMs ?? 0, playing: place.root === undefined });

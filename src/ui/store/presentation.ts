@@ -4,6 +4,9 @@ import type { Flight, Frame, ShownStory } from '../../session/protocol.ts';
 import { showFrames } from './run-store.ts';
 import { scene } from './scene-store.ts';
 import { storyStore } from './story-store.ts';
+import { t } from 'i18next';
+import { span } from '../i18n/format.ts';
+import { showNews } from './notices.ts';
 
 export const prefersReducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
 /** How long a letter travels. */
@@ -38,6 +41,7 @@ export function onFlights(listener: FlightListener): () => void {
 export function receiveFrame(frame: Frame): void {
   if (frame.flights.length > 0) for (const listener of flightListeners) listener(frame.flights);
   if (frame.story !== undefined) turnStory(frame.story);
+  if (frame.skippedMs !== undefined) showNews(t('time.skipped', { ns: 'page', span: span(frame.skippedMs) }));
   waiting.push(frame);
   // A hidden tab and an off-screen iframe get no animation frames.
   if (document.hidden || !isOnScreen) applyAll();

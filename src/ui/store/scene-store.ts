@@ -58,6 +58,28 @@ export function isChipPod(pod: PodRecord): boolean {
   return app === 'kube-proxy' || app === 'calico-node';
 }
 
+const tableNames = {
+  machine: 'machines',
+  process: 'processes',
+  node: 'nodes',
+  pod: 'pods',
+  object: 'objects',
+  wire: 'wires',
+  fault: 'faults',
+  traffic: 'traffic',
+} as const;
+const keyOf = (record: SceneRecord) => (record.table === 'machine' || record.table === 'node' ? record.name : record.id);
+
+/** The record of anything that can be selected, by its id. */
+export function recordOf({ machines, processes, pods, wires, objects }: SceneState, id: string) {
+  return machines.get(id.replace(/^machine:/, '')) ?? processes.get(id) ?? pods.get(id) ?? wires.get(id) ?? objects.get(id);
+}
+
+/** The main process of one container of a pod. */
+export function containerProcess(state: SceneState, pod: PodRecord, container: string): ProcessRecord | undefined {
+  return state.processesByMachine.get(pod.node)?.find((process) => process.pod === pod.id && process.name.split('/')[0] === container);
+}
+
 export type SceneStore = ReturnType<typeof createSceneStore>;
 
 export function createSceneStore() {
@@ -79,102 +101,47 @@ export function createSceneStore() {
   /** One batch of changes, written at once. */
   function write(state: SceneState, diffs: readonly SceneDiff[], realMs: number): SceneState {
     const next: { -readonly [K in keyof SceneState]: SceneState[K] } = { ...state };
-    const copied = new Map<string, Map<string, unknown>>();
     const touchedNodes = new Set<string>();
     const touchedMachines = new Set<string>();
 
-    const table = (
-      name: 'machines' | 'processes' | 'nodes' | 'pods' | 'objects' | 'wires' | 'faults' | 'traffic',
-    ): Map<string, unknown> => {
-      let copy = copied.get(name);
-      if (copy === undefined) {
-        copy = new Map<string, unknown>(next[name]);
-        copied.set(name, copy);
-        (next as Record<string, unknown>)[name] = copy;
-      }
-      return copy;
+    /** Copies the record's table on its first change in this batch. */
+    const tableOf = (record: SceneRecord): Map<string, SceneRecord> => {
+      const name = tableNames[record.table];
+      if (next[name] === state[name]) Object.assign(next, { [name]: new Map<string, SceneRecord>(state[name]) });
+      return next[name] as Map<string, SceneRecord>;
     };
-
-    const put = (record: SceneRecord, before: SceneRecord | undefined): void => {
-      switch (record.table) {
-        case 'machine':
-          table('machines').set(record.name, record);
-          break;
-        case 'process':
-          table('processes').set(record.id, record);
-          index(byMachine, record.machine, record.id, record);
-          touchedMachines.add(record.machine);
-          break;
-        case 'node':
-          table('nodes').set(record.name, record);
-          break;
-        case 'pod': {
-          table('pods').set(record.id, record);
-          if (before?.table === 'pod' && before.node !== record.node) {
-            index(byNode, before.node, record.id, undefined);
-            slots.leave(before, false, realMs);
-            touchedNodes.add(before.node);
-          }
-          if (isChipPod(record)) break;
-          index(byNode, record.node, record.id, record);
-          slots.enter(record);
-          touchedNodes.add(record.node);
-          break;
-        }
-        case 'object':
-          table('objects').set(record.id, record);
-          break;
-        case 'wire':
-          table('wires').set(record.id, record);
-          break;
-        case 'fault':
-          table('faults').set(record.id, record);
-          break;
-        case 'traffic':
-          table('traffic').set(record.id, record);
-          break;
-      }
+    const unplace = (pod: PodRecord, asGhost: boolean): void => {
+      index(byNode, pod.node, pod.id, undefined);
+      slots.leave(pod, asGhost, realMs);
+      touchedNodes.add(pod.node);
     };
-
+    const put = (record: SceneRecord): void => {
+      if (record.table === 'process') {
+        index(byMachine, record.machine, record.id, record);
+        touchedMachines.add(record.machine);
+      }
+      if (record.table === 'pod' && !isChipPod(record)) {
+        const before = next.pods.get(record.id);
+        if (before !== undefined && before.node !== record.node) unplace(before, false);
+        index(byNode, record.node, record.id, record);
+        slots.enter(record);
+        touchedNodes.add(record.node);
+      }
+      tableOf(record).set(keyOf(record), record);
+    };
     const drop = (record: SceneRecord): void => {
-      switch (record.table) {
-        case 'machine':
-          table('machines').delete(record.name);
-          break;
-        case 'process':
-          table('processes').delete(record.id);
-          index(byMachine, record.machine, record.id, undefined);
-          touchedMachines.add(record.machine);
-          break;
-        case 'node':
-          table('nodes').delete(record.name);
-          break;
-        case 'pod':
-          table('pods').delete(record.id);
-          if (isChipPod(record)) break;
-          index(byNode, record.node, record.id, undefined);
-          slots.leave(record, record.node !== '', realMs);
-          touchedNodes.add(record.node);
-          break;
-        case 'object':
-          table('objects').delete(record.id);
-          break;
-        case 'wire':
-          table('wires').delete(record.id);
-          break;
-        case 'fault':
-          table('faults').delete(record.id);
-          break;
-        case 'traffic':
-          table('traffic').delete(record.id);
-          break;
+      if (record.table === 'process') {
+        index(byMachine, record.machine, record.id, undefined);
+        touchedMachines.add(record.machine);
       }
+      if (record.table === 'pod' && !isChipPod(record)) unplace(record, record.node !== '');
+      tableOf(record).delete(keyOf(record));
     };
 
     for (const diff of diffs) {
       for (const record of diff.removed) drop(record);
-      for (const record of diff.added) put(record, undefined);
-      for (const [before, after] of diff.updated) put(after, before);
+      for (const record of diff.added) put(record);
+      for (const [, after] of diff.updated) put(after);
     }
 
     if (touchedMachines.size > 0) {
@@ -209,8 +176,7 @@ export function createSceneStore() {
     },
     /** Everything that is drawn now, flat. */
     *records(): Iterable<SceneRecord> {
-      const { machines, processes, nodes, pods, objects, wires, faults, traffic } = store.getState();
-      for (const table of [machines, processes, nodes, pods, objects, wires, faults, traffic]) yield* table.values();
+      for (const name of Object.values(tableNames)) yield* store.getState()[name].values();
     },
     /** Frees the slots of pods that were deleted a while ago. Returns true while some remain. */
     sweepGhosts(realMs: number): boolean {

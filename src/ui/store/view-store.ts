@@ -10,6 +10,7 @@ import type { TrafficClass, Place } from './types.ts';
 export type ThingId = string;
 /** The panels that open over the lower third of the page. */
 export type Drawer = 'terminal' | 'yaml' | 'traffic' | 'etcd' | 'time';
+export type Dialog = 'break' | 'class' | 'help' | 'providers' | 'questions';
 export type PhoneTab = 'story' | 'terminal' | 'yaml' | 'break' | 'more';
 
 export interface ViewState {
@@ -31,13 +32,10 @@ export interface ViewState {
   readonly drawers: readonly Drawer[];
   /** The reader's cluster, while another one is shown for a disaster or a lesson. */
   readonly ownCluster: { readonly run: Run; readonly atMs: number } | undefined;
-  /** The menu of ready disasters is open. */
-  readonly breaking: boolean;
   /** A line is being drawn across the picture, to cut it in two. */
   readonly drawingCut: boolean;
   readonly phoneTab: PhoneTab;
-  readonly help: boolean;
-  readonly dialog: 'class' | 'questions' | undefined;
+  readonly dialog: Dialog | undefined;
   /** Kinds of messages that are drawn. */
   readonly families: readonly TrafficClass[];
 }
@@ -55,10 +53,8 @@ export const viewStore = createStore<ViewState>(() => ({
   isProjector: new URLSearchParams(globalThis.location?.search).has('projector'),
   drawers: [],
   ownCluster: undefined,
-  breaking: false,
   drawingCut: false,
   phoneTab: 'story',
-  help: false,
   dialog: undefined,
   families: ['client', 'watch', 'etcd', 'raft', 'kubelet', 'data', 'image', 'control'],
 }));
@@ -81,6 +77,9 @@ export function openDrawer(drawer: Drawer): void {
 }
 export function closeDrawer(drawer: Drawer): void {
   viewStore.setState(({ drawers }) => ({ drawers: drawers.filter((each) => each !== drawer) }));
+}
+export function closeDialog(): void {
+  viewStore.setState({ dialog: undefined });
 }
 export function openMenu(thing: ThingId, x: number, y: number): void {
   viewStore.setState({ menu: { thing, x, y } });

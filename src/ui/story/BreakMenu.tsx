@@ -4,18 +4,13 @@ import { disasters } from '../../scene/story/disasters.ts';
 import { DialogFrame } from '../design/DialogFrame.tsx';
 import { useSay } from '../i18n/say.ts';
 import { startDisaster } from '../store/disaster.ts';
-import { viewStore } from '../store/view-store.ts';
+import { closeDialog } from '../store/view-store.ts';
 import css from './story.module.css';
 
 export function BreakMenu() {
   const { t } = useTranslation('page');
   return (
-    <DialogFrame
-      title={t('break.title')}
-      closeLabel={t('break.close')}
-      close={() => viewStore.setState({ breaking: false })}
-      focusAfter="[data-break]"
-    >
+    <DialogFrame title={t('break.title')} closeLabel={t('break.close')} close={closeDialog} focusAfter="[data-break]">
       <BreakList />
     </DialogFrame>
   );

@@ -37,7 +37,7 @@ export function PlayCard() {
             {t('play.again')}
           </Button>
         )}
-        <Button className={css.choice} onClick={() => viewStore.setState({ breaking: true, phoneTab: 'break' })}>
+        <Button className={css.choice} onClick={() => viewStore.setState({ dialog: 'break' })}>
           {t('play.break')}
         </Button>
         <Button className={css.choice} onClick={() => viewStore.setState({ card: 'lessons' })}>

@@ -48,3 +48,6 @@ export function useTheme(theme: 'light' | 'dark'): void {
 }
 
 export { monaco };
+
+// The bundled font may arrive after Monaco has measured its fallback.
+document.fonts.addEventListener('loadingdone', () => monaco.editor.remeasureFonts());

@@ -30,7 +30,7 @@ export function About({ thing }: { readonly thing: string }) {
       return [record.name, say(`machine.${record.role}`), state].join('\n');
     }
     const object = scene.objects.get(thing);
-    if (object !== undefined) return [`${object.kind} ${object.name}`, say('object', { kind: object.kind, name: object.name })].join('\n');
+    if (object !== undefined) return [`${object.kind} ${object.name}`, say(object.kind === 'Service' ? 'service' : 'object')].join('\n');
     return rest;
   });
   const [title = '', ...sentences] = text.split('\n');

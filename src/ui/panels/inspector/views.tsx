@@ -63,7 +63,7 @@ interface EventTarget {
 export function Events({ kind, namespace, name }: { readonly kind: string; readonly namespace: string; readonly name: string }) {
   const answer = useAnswer<{ readonly keys: readonly { readonly key: string; readonly value: unknown; readonly revision?: number }[] }>({
     query: 'etcd-keys',
-    prefix: `/registry/events/${namespace === '' ? 'default' : namespace}/`,
+    prefix: `/registry/events/${namespace === '' ? 'default' : namespace}/${name}.`,
     limit: 1000,
   });
   const events = (answer?.keys ?? [])
@@ -122,16 +122,19 @@ export function Why({ of }: { readonly of: string }) {
       <p className={css.reason} data-reason>
         {reason}
       </p>
-      <ol className={css.why} data-why>
-        {steps?.map((step) => (
-          <li key={step.event}>
-            <button type="button" onClick={() => session.control({ control: 'seek', toMs: step.atMs })} title={t('inspector.goto')}>
-              <time>{clock(step.atMs)}</time>
-              <span>{say(step.sentence)}</span>
-            </button>
-          </li>
-        ))}
-      </ol>
+      <details hidden={!steps?.length}>
+        <summary className={css.soft}>{t('inspector.chain')}</summary>
+        <ol className={css.why} data-why>
+          {steps?.map((step) => (
+            <li key={step.event}>
+              <button type="button" onClick={() => session.control({ control: 'seek', toMs: step.atMs })} title={t('inspector.goto')}>
+                <time>{clock(step.atMs)}</time>
+                <span>{say(step.sentence)}</span>
+              </button>
+            </li>
+          ))}
+        </ol>
+      </details>
     </>
   );
 }

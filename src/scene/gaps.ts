@@ -1,0 +1,27 @@
+// Compares the number of pods that each workload wants with the number that it has. Its controller works on the difference.
+import type { ObjectRecord, PodRecord } from './records.ts';
+
+export interface Gap {
+  readonly object: ObjectRecord;
+  readonly wanted: number;
+  /** For a Deployment: the replicas of its ReplicaSets. Otherwise: its pods that have neither ended nor been deleted. */
+  readonly present: number;
+}
+
+/**
+ * Returns one gap for each workload, the newest workload first. It counts records instead of reading `status`, which a frozen or dead
+ * controller does not update.
+ */
+export function computeGaps(objects: readonly ObjectRecord[], pods: Iterable<PodRecord>): readonly Gap[] {
+  const owned = new Map<string, number>();
+  const add = (owner: ObjectRecord['owner'], count: number): void => {
+    if (owner !== null) owned.set(owner.uid, (owned.get(owner.uid) ?? 0) + count);
+  };
+  for (const { owner, wantedPods = 0 } of objects) add(owner, wantedPods);
+  for (const { owner, mark, phase } of pods) if (mark !== 'terminating' && phase !== 'Succeeded' && phase !== 'Failed') add(owner, 1);
+  return objects
+    .flatMap((object) =>
+      object.wantedPods === undefined ? [] : { object, wanted: object.wantedPods, present: owned.get(object.uid) ?? 0 },
+    )
+    .sort((a, b) => b.object.createdMs - a.object.createdMs);
+}

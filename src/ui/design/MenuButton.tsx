@@ -1,0 +1,34 @@
+// A button that opens a menu. The menu's code loads on first use.
+import { lazy, Suspense, useState, type ComponentProps } from 'react';
+import { Button } from './Button.tsx';
+import type { MenuItems } from './Menu.tsx';
+
+const Menu = lazy(() => import('./Menu.tsx').then((module) => ({ default: module.Menu })));
+
+interface MenuButtonProps extends ComponentProps<typeof Button> {
+  readonly label: string;
+  /** Called only while the menu is open. */
+  readonly items: () => MenuItems;
+}
+
+export function MenuButton({ label, items, ...rest }: MenuButtonProps) {
+  const [opener, setOpener] = useState<HTMLElement>();
+  const isOpen = opener !== undefined;
+  return (
+    <>
+      <Button
+        aria-label={label}
+        title={label}
+        aria-haspopup="menu"
+        aria-expanded={isOpen}
+        onClick={(event) => setOpener(event.currentTarget)}
+        {...rest}
+      />
+      <Suspense fallback={null}>
+        {isOpen && (
+          <Menu label={label} items={items()} anchor={opener.getBoundingClientRect()} opener={opener} close={() => setOpener(undefined)} />
+        )}
+      </Suspense>
+    </>
+  );
+}

@@ -1,0 +1,57 @@
+// The items of the top bar's "More" menu: settings, dialogs, and the choice of cluster.
+import { t } from 'i18next';
+import { cloudPresets, presetNames, proxyModes, runtimeNames, type Run } from '../../session/protocol.ts';
+import type { MenuItem, MenuItems } from '../design/Menu.tsx';
+import { setLanguage } from '../i18n/i18n.ts';
+import { startPreset, startRun } from '../store/boot.ts';
+import { returnToOwnCluster } from '../store/disaster.ts';
+import { runStore } from '../store/run-store.ts';
+import { settingsStore } from '../store/settings.ts';
+import { viewStore, type Dialog } from '../store/view-store.ts';
+
+const opens = (dialog: Dialog, label: string): MenuItem => ({ label, run: () => viewStore.setState({ dialog }) });
+
+export function moreItems(isPhone: boolean): MenuItems {
+  const { language, theme } = settingsStore.getState();
+  const { isProjector, ownCluster } = viewStore.getState();
+  const { run } = runStore.getState();
+  const otherTheme = theme === 'dark' ? 'light' : 'dark';
+  const presets = presetNames
+    .filter((name) => name !== 'conformance')
+    .map((name) => ({ label: t(`preset.${name}`), isChecked: name === run?.preset, run: () => startPreset(name) }));
+  return [
+    isPhone && { label: language === 'ko' ? 'English' : '한국어', run: () => void setLanguage(language === 'ko' ? 'en' : 'ko') },
+    isPhone && ownCluster !== undefined && { label: t('top.back', { ns: 'page' }), run: returnToOwnCluster },
+    { label: t('top.cluster', { ns: 'page' }), items: presets },
+    ...softwareItems(run),
+    opens('providers', t('title', { ns: 'providers' })),
+    opens('questions', t('ask.title', { ns: 'panels' })),
+    opens('class', t('class.title', { ns: 'panels' })),
+    { label: t(`top.${otherTheme}`, { ns: 'page' }), run: () => settingsStore.setState({ theme: otherTheme }) },
+    !isPhone && {
+      label: t('top.projector', { ns: 'page' }),
+      isChecked: isProjector,
+      run: () => viewStore.setState({ isProjector: !isProjector }),
+    },
+    opens('help', t('top.help', { ns: 'page' })),
+  ];
+}
+
+const software = [
+  ['proxyMode', proxyModes],
+  ['runtime', runtimeNames],
+] as const;
+
+/** Submenus that start the present preset again with another kube-proxy mode or container runtime. */
+function softwareItems(run: Run | undefined): MenuItems {
+  // A provider chooses for its customers, and on bare machines the user runs kubeadm.
+  if (run === undefined || run.preset === 'bare' || run.preset === 'conformance' || cloudPresets.includes(run.preset)) return [];
+  return software.map(([field, values]) => ({
+    label: t(`software.${field}`),
+    items: values.map((value) => ({
+      label: t(`software.${value}`),
+      isChecked: value === (run[field] ?? values[0]),
+      run: () => startRun({ ...run, inputs: [], [field]: value }),
+    })),
+  }));
+}

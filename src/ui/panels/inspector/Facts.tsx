@@ -1,0 +1,108 @@
+// The plain facts of the selected thing, as rows of a name and its values.
+import { Fragment, type ReactNode } from 'react';
+import { t } from 'i18next';
+import type { MachineRecord, PodRecord, ProcessRecord, SceneRecord, WireRecord } from '../../../scene/records.ts';
+import { processLook } from '../../canvas/looks.ts';
+import { bytes, cpu } from '../../i18n/format.ts';
+import type { SceneState } from '../../store/scene-store.ts';
+import { select } from '../../store/view-store.ts';
+import css from '../panels.module.css';
+
+/** A row without a value is not shown. */
+type Row = readonly [name: string, ...values: ReactNode[]];
+const maxValues = 60;
+
+export function Facts({ record, state }: { readonly record: SceneRecord; readonly state: SceneState }) {
+  const rows = rowsOf(record, state).filter(([, first]) => first);
+  return (
+    <details className={css.facts}>
+      <summary>{t('facts', { ns: 'about' })}</summary>
+      <dl>
+        {rows.map(([name, ...values]) => (
+          <Fragment key={name}>
+            <dt>{name}</dt>
+            {values.slice(0, maxValues).map((value, at) => (
+              <dd key={at}>{value}</dd>
+            ))}
+          </Fragment>
+        ))}
+      </dl>
+    </details>
+  );
+}
+
+const link = (id: string, text: string) => (
+  <button type="button" className={css.link} onClick={() => select(id)}>
+    {text}
+  </button>
+);
+const ownerRow = ({ owner }: Pick<PodRecord, 'owner'>): Row => [t('inspector.owner'), owner && `${owner.kind} ${owner.name}`];
+const wireName = ({ from, to }: WireRecord) => `${from.process} · ${from.machine} → ${to.process} · ${to.machine}`;
+const identityOf = ({ identity }: WireRecord) => (identity === '' ? t('wire.anonymous') : t('wire.identity', { identity }));
+const statusOf = (process: ProcessRecord, on = true) => t(`state.${processLook(process, on)}`, { code: process.exitCode ?? 0 });
+
+function rowsOf(record: SceneRecord, state: SceneState): readonly Row[] {
+  switch (record.table) {
+    case 'machine':
+      return machineRows(record, state);
+    case 'process':
+      return processRows(record, state);
+    case 'pod':
+      return podRows(record);
+    case 'wire':
+      return [[t(`family.${record.family}`), wireName(record), t('wire.connections', { count: record.count }), identityOf(record)]];
+    case 'object':
+      return [[t('inspector.namespace'), record.namespace], [t('inspector.status'), record.summary], ownerRow(record)];
+    default:
+      return [];
+  }
+}
+
+function machineRows({ name, address, on, images }: MachineRecord, state: SceneState): readonly Row[] {
+  const node = state.nodes.get(name);
+  const processes = state.processesByMachine.get(name) ?? [];
+  const usage = (field: 'cpuMilli' | 'memoryBytes', format: (value: number) => string) =>
+    node &&
+    t('bars.use', { used: format(node.used[field]), requested: format(node.requested[field]), capacity: format(node.capacity[field]) });
+  return [
+    [t('inspector.address'), address],
+    [t('inspector.status'), t(on ? 'machine.on' : 'machine.off')],
+    [t('bars.cpu'), usage('cpuMilli', cpu)],
+    [t('bars.memory'), usage('memoryBytes', bytes)],
+    [t('inspector.conditions'), ...(node?.conditions ?? []).map(({ type, status, reason }) => `${type}=${status} ${reason}`)],
+    [t('machine.cached'), ...images.map((image) => `${image.name} (${bytes(image.sizeBytes)})`)],
+    [t('inspector.processes'), ...processes.map((process) => link(process.id, `${process.name} (${statusOf(process, on)})`))],
+    [t('inspector.pods'), ...(state.podsByNode.get(name) ?? []).map((pod) => link(pod.id, `${pod.name} (${pod.status})`))],
+  ];
+}
+
+function processRows(process: ProcessRecord, state: SceneState): readonly Row[] {
+  const { machine, name, raft } = process;
+  const wires = [...state.wires.values()].filter(({ from, to }) =>
+    [from, to].some((end) => end.machine === machine && end.process === name),
+  );
+  return [
+    [t('inspector.node'), link(`machine:${machine}`, machine)],
+    [t('inspector.status'), statusOf(process, state.machines.get(machine)?.on)],
+    [t('inspector.incarnation'), t('inspector.times', { count: process.incarnation })],
+    [t('inspector.lease'), process.lease],
+    [
+      'Raft',
+      raft && `${t(`raft.${raft.role}`)}, ${t('raft.term', { term: raft.term })}`,
+      raft && t('raft.log', { last: raft.lastIndex, commit: raft.commitIndex }),
+    ],
+    [t('inspector.wires'), ...wires.slice(0, maxValues).map((wire) => link(wire.id, `${wireName(wire)} (${identityOf(wire)})`))],
+  ];
+}
+
+function podRows(pod: PodRecord): readonly Row[] {
+  return [
+    [t('inspector.status'), pod.status],
+    [t('inspector.namespace'), pod.namespace],
+    [t('inspector.node'), pod.node && link(`machine:${pod.node}`, pod.node)],
+    ['IP', pod.ip],
+    ownerRow(pod),
+    [t('inspector.restarts'), String(pod.restarts)],
+    [t('inspector.containers'), ...pod.containers.map(({ name, image, state, reason }) => `${name} (${image}): ${state} ${reason}`)],
+  ];
+}
