@@ -56,13 +56,16 @@ module.exports = {
       name: 'an-api-server-is-made-of-kube-apiserver',
       severity: 'error',
       comment:
-        'sample-apiserver is made of the parts of kube-apiserver that are k8s.io/apiserver upstream (see its README), and of nothing else of another program',
+        'sample-apiserver is made of the parts of kube-apiserver that are k8s.io/apiserver upstream (see its README), ' +
+        'and of nothing else of another program',
       from: { path: '^src/programs/sample-apiserver/' },
       to: {
         path: '^src/programs/',
         pathNot: [
           '^src/programs/(sample-apiserver|images)/',
-          '^src/programs/kube-apiserver/(admission/plugin|background/compactor|discovery/[^/]+|events|handlers/(api-handler|list-watch|negotiate|non-resource)|health|metrics|pipeline|registry/(resources|rest-store)|stages/access-control|status|storage/[^/]+)\\.ts$',
+          '^src/programs/kube-apiserver/(admission/plugin|background/compactor|discovery/[^/]+|' +
+            'events|handlers/(api-handler|list-watch|negotiate|non-resource)|health|metrics|pipeline|' +
+            'registry/(resources|rest-store)|stages/access-control|status|storage/[^/]+)\\.ts$',
         ],
       },
     },

@@ -1,4 +1,5 @@
-// The hard half of the control plane by hand: leaders, majorities, partitions, messages, keys, certificates, and a cluster brought back from a snapshot.
+// The hard half of the control plane by hand: leaders, majorities, partitions, messages, keys, certificates, and a cluster brought back
+// from a snapshot.
 import { skew } from '../src/actions/kinds/skew.ts';
 import { expect, onlyOn, test, type Terrarium } from './page.ts';
 

@@ -1,4 +1,5 @@
-// The page as built answers what is typed into its terminal, merge patches first: an earlier build broke them while every unit test was green.
+// The page as built answers what is typed into its terminal, merge patches first: an earlier build broke them while every unit test was
+// green.
 import { expect, test } from './page.ts';
 
 test('scale, label, annotate and patch change a Deployment', async ({ terrarium }) => {

@@ -1,5 +1,6 @@
-// Every step of the transcripts in ../shared/conformance, in the terminal of the page as built. The commands are typed once in Node, where they are compared
-// with what a real kubectl printed; the page opens that run by its link, plays it again, and its terminal must show the same text.
+// Every step of the transcripts in ../shared/conformance, in the terminal of the page as built. The commands are typed once in Node, where
+// they are compared with what a real kubectl printed; the page opens that run by its link, plays it again, and its terminal must show the
+// same text.
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';

@@ -1,5 +1,5 @@
-// The first three things that must be seen, walked in both languages, wide and narrow, each walk on one page: a cluster comes up and manifests are applied;
-// a worker dies under traffic; masters die. At the end axe looks at what is shown.
+// The first three things that must be seen, walked in both languages, wide and narrow, each walk on one page: a cluster comes up and
+// manifests are applied; a worker dies under traffic; masters die. At the end axe looks at what is shown.
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test, type Terrarium } from './page.ts';
 

@@ -1,4 +1,5 @@
-// Bundles the npm package's command, library and declarations into build/node/. Dependencies are bundled too, so installing needs nothing else.
+// Bundles the npm package's command, library and declarations into build/node/. Dependencies are bundled too, so installing needs nothing
+// else.
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { build } from 'esbuild';
 import ts from 'typescript';

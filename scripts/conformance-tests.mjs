@@ -11,7 +11,8 @@ const reportFile = '.cache/unit-report.json';
 const page = 'docs/conformance-tests.md';
 
 /**
- * The run of the official suite: which tests failed is known by their group and number, not by their names. Tests of all other groups passed.
+ * The run of the official suite: which tests failed is known by their group and number, not by their names. Tests of all other groups
+ * passed.
  */
 const official = {
   version: 'v1.36.2',

@@ -1,5 +1,6 @@
 #!/usr/bin/env node
-// Replays the kubectl transcripts of ../shared/conformance against `npm run serve`, two transcripts at a time, each with a cluster of its own.
+// Replays the kubectl transcripts of ../shared/conformance against `npm run serve`, two transcripts at a time, each with a cluster of its
+// own.
 //   node scripts/conformance.mjs --kubectl PATH [TEXT...]     only transcripts whose path contains one of the texts
 // Steps listed in docs/conformance-notes.md may differ; a listed step that matches is told. The last line counts.
 import { spawn } from 'node:child_process';

@@ -37,9 +37,11 @@ const packages = [
 ];
 
 const meta = new Set(
-  'APIGroup APIGroupList APIResource APIResourceList APIVersions Condition DeleteOptions FieldSelectorRequirement GroupVersionForDiscovery LabelSelector LabelSelectorRequirement ListMeta ManagedFieldsEntry ObjectMeta OwnerReference Preconditions ServerAddressByClientCIDR ShardInfo Status StatusCause StatusDetails WatchEvent'.split(
-    ' ',
-  ),
+  (
+    'APIGroup APIGroupList APIResource APIResourceList APIVersions Condition DeleteOptions FieldSelectorRequirement ' +
+    'GroupVersionForDiscovery LabelSelector LabelSelectorRequirement ListMeta ManagedFieldsEntry ObjectMeta ' +
+    'OwnerReference Preconditions ServerAddressByClientCIDR ShardInfo Status StatusCause StatusDetails WatchEvent'
+  ).split(' '),
 );
 /** Models that the package which reaches them first does not own. */
 const owners = {
@@ -57,12 +59,18 @@ const owners = {
 /** Lists and maps of quantities, and single ones: the client says only `string`. */
 const quantities = new Set(
   (
-    'ContainerStatus.allocatedResources LimitRangeItem.default LimitRangeItem.defaultRequest LimitRangeItem.max LimitRangeItem.maxLimitRequestRatio LimitRangeItem.min NodeStatus.allocatable NodeStatus.capacity ' +
-    'PersistentVolumeClaimStatus.allocatedResources PersistentVolumeClaimStatus.capacity PersistentVolumeSpec.capacity PodSpec.overhead PodStatus.allocatedResources ResourceQuotaSpec.hard ResourceQuotaStatus.hard ' +
-    'ResourceQuotaStatus.used ResourceRequirements.limits ResourceRequirements.requests VolumeResourceRequirements.limits VolumeResourceRequirements.requests Overhead.podFixed ResourceFieldSelector.divisor ' +
-    'EmptyDirVolumeSource.sizeLimit MetricTarget.averageValue MetricTarget.value MetricValueStatus.averageValue MetricValueStatus.value CSIStorageCapacity.capacity CSIStorageCapacity.maximumVolumeSize ' +
-    'HPAScalingRules.tolerance DeviceCapacity.value Counter.value CapacityRequestPolicy.default CapacityRequestPolicy.validValues CapacityRequestPolicyRange.max CapacityRequestPolicyRange.min ' +
-    'CapacityRequestPolicyRange.step CapacityRequirements.requests DeviceRequestAllocationResult.consumedCapacity NodeAllocatableResourceMapping.allocationMultiplier ' +
+    'ContainerStatus.allocatedResources LimitRangeItem.default LimitRangeItem.defaultRequest LimitRangeItem.max ' +
+    'LimitRangeItem.maxLimitRequestRatio LimitRangeItem.min NodeStatus.allocatable NodeStatus.capacity ' +
+    'PersistentVolumeClaimStatus.allocatedResources PersistentVolumeClaimStatus.capacity PersistentVolumeSpec.capacity ' +
+    'PodSpec.overhead PodStatus.allocatedResources ResourceQuotaSpec.hard ResourceQuotaStatus.hard ' +
+    'ResourceQuotaStatus.used ResourceRequirements.limits ResourceRequirements.requests VolumeResourceRequirements.limits ' +
+    'VolumeResourceRequirements.requests Overhead.podFixed ResourceFieldSelector.divisor ' +
+    'EmptyDirVolumeSource.sizeLimit MetricTarget.averageValue MetricTarget.value MetricValueStatus.averageValue ' +
+    'MetricValueStatus.value CSIStorageCapacity.capacity CSIStorageCapacity.maximumVolumeSize ' +
+    'HPAScalingRules.tolerance DeviceCapacity.value Counter.value CapacityRequestPolicy.default ' +
+    'CapacityRequestPolicy.validValues CapacityRequestPolicyRange.max CapacityRequestPolicyRange.min ' +
+    'CapacityRequestPolicyRange.step CapacityRequirements.requests ' +
+    'DeviceRequestAllocationResult.consumedCapacity NodeAllocatableResourceMapping.allocationMultiplier ' +
     'NodeAllocatableResourceClaimStatus.resources'
   ).split(/\s+/),
 );
@@ -140,26 +148,33 @@ function structFieldDescription(definition, field, type) {
   return {
     'core.v1.PodSpec.affinity': "If specified, the pod's scheduling constraints",
     'core.v1.PodSpec.securityContext':
-      'SecurityContext holds pod-level security attributes and common container settings. Optional: Defaults to empty. See type description for default values of each field.',
+      'SecurityContext holds pod-level security attributes and common container settings. ' +
+      'Optional: Defaults to empty. See type description for default values of each field.',
     'core.v1.PodSpec.dnsConfig':
-      'Specifies the DNS parameters of a pod. Parameters specified here will be merged to the generated DNS configuration based on DNSPolicy.',
+      'Specifies the DNS parameters of a pod. ' +
+      'Parameters specified here will be merged to the generated DNS configuration based on DNSPolicy.',
     'core.v1.Container.livenessProbe':
-      'Periodic probe of container liveness. Container will be restarted if the probe fails. Cannot be updated. More info: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes',
+      'Periodic probe of container liveness. Container will be restarted if the probe fails. Cannot be updated. ' +
+      'More info: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes',
     'core.v1.Container.readinessProbe':
-      'Periodic probe of container service readiness. Container will be removed from service endpoints if the probe fails. Cannot be updated. More info: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes',
+      'Periodic probe of container service readiness. Container will be removed from service endpoints if the probe fails. ' +
+      'Cannot be updated. More info: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes',
     'core.v1.Container.startupProbe':
-      'StartupProbe indicates that the Pod has successfully initialized. If specified, no other probes are executed until this completes successfully. If this probe fails, the Pod will be restarted, just as if the livenessProbe failed.',
+      'StartupProbe indicates that the Pod has successfully initialized. If specified, no other probes are executed until ' +
+      'this completes successfully. If this probe fails, the Pod will be restarted, just as if the livenessProbe failed.',
     'core.v1.Container.lifecycle':
       'Actions that the management system should take in response to container lifecycle events. Cannot be updated.',
     'core.v1.Container.resources':
-      'Compute Resources required by this container. Cannot be updated. More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/',
+      'Compute Resources required by this container. Cannot be updated. ' +
+      'More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/',
     'core.v1.Probe.exec': 'Exec specifies a command to execute in the container.',
     'core.v1.Probe.httpGet': 'HTTPGet specifies an HTTP GET request to perform.',
     'core.v1.Probe.tcpSocket': 'TCPSocket specifies a connection to a TCP port.',
     'core.v1.Probe.grpc': 'GRPC specifies a GRPC HealthCheckRequest.',
     'core.v1.PodTemplateSpec.spec': `Specification of the desired behavior of the pod. More info: ${conventions}#spec-and-status`,
     'apps.v1.DeploymentSpec.selector':
-      "Label selector for pods. Existing ReplicaSets whose pods are selected by this will be the ones affected by this deployment. It must match the pod template's labels.",
+      'Label selector for pods. Existing ReplicaSets whose pods are selected by this will be the ones affected by this deployment. ' +
+      "It must match the pod template's labels.",
     'apps.v1.DeploymentSpec.strategy': 'The deployment strategy to use to replace existing pods with new ones.',
     'apps.v1.DeploymentSpec.template':
       'Template describes the pods that will be created. The only allowed template.spec.restartPolicy value is "Always".',
@@ -256,10 +271,13 @@ for (const [file, source] of printTypes(typed)) writeFileSync(path.join(output, 
 const literal = (text) => JSON.stringify(text);
 writeFileSync(
   path.join(output, 'structure-text.ts'),
-  `// Written by scripts/generate-api.mjs from @kubernetes/client-node; read by src/api/meta/structure.ts.\nexport const structureText: string =\n  ${literal(lines.join('\n'))};\n`,
+  '// Written by scripts/generate-api.mjs from @kubernetes/client-node; read by src/api/meta/structure.ts.\n' +
+    `export const structureText: string =\n  ${literal(lines.join('\n'))};\n`,
 );
 writeFileSync(
   path.join(output, 'descriptions.ts'),
-  `// Written by scripts/generate-api.mjs: description of every definition ('') and field. Large: import it lazily.\nexport const descriptions: Readonly<Record<string, Readonly<Record<string, string>>>> = JSON.parse(${literal(JSON.stringify(descriptions))});\n`,
+  `// Written by scripts/generate-api.mjs: description of every definition ('') and field. Large: import it lazily.\n` +
+    'export const descriptions: Readonly<Record<string, Readonly<Record<string, ' +
+    `string>>>> = JSON.parse(${literal(JSON.stringify(descriptions))});\n`,
 );
 console.log(`${lines.length} definitions, ${lines.join('\n').length} characters`);

@@ -1,5 +1,6 @@
-// The whole proof: `npm test`. Stages run side by side, one for each core, those first that fail fastest. `-- --only unit,e2e` runs some of them, by the
-// beginnings of their names; `--quick` what everyday work needs. The slowest parts are named at the end; the last line counts everything.
+// The whole proof: `npm test`. Stages run side by side, one for each core, those first that fail fastest. `-- --only unit,e2e` runs some of
+// them, by the beginnings of their names; `--quick` what everyday work needs. The slowest parts are named at the end; the last line counts
+// everything.
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -59,7 +60,8 @@ function browse(stage, what) {
 
 /** Of the other languages and sizes: what a newcomer meets, and what differs there. `npm run test:long` walks everything everywhere. */
 const elsewhere =
-  '--project desktop-ko --project phone-en --project phone-ko --grep "right after the first paint|one command is followed|back, reload|every ready disaster|light and dark|Hangul"';
+  '--project desktop-ko --project phone-en --project phone-ko --grep "right after the first paint|one command is followed|back, ' +
+  'reload|every ready disaster|light and dark|Hangul"';
 const kubectlFolder = '.cache/kubectl';
 
 /** `after`: stages that must have passed. `count` reads passed and failed out of the output; a stage without it is one test. */

@@ -1,12 +1,13 @@
 // Declares a kind, adding the behaviour that most kinds share: metadata checks, a separate status, generation and columns.
 import type { Column, FieldError, KindDeclaration } from './contract.ts';
+import { definedFields } from './meta/defined-fields.ts';
 import { sameJson } from './meta/equality.ts';
 import type { NameRule } from './meta/names.ts';
 import { findDefinition } from './meta/structure.ts';
 import type { ApiObject, Json } from './meta/object.ts';
 import { validateMetadata, validateMetadataUpdate } from './validation/metadata.ts';
 
-export const allVerbs = ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'update', 'watch'] as const;
+const allVerbs = ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'update', 'watch'] as const;
 
 export const column = (name: string, type: Column['type'] = 'string', priority: 0 | 1 = 0, format?: string): Column => ({
   name,
@@ -174,10 +175,10 @@ export function declareKind<T extends ApiObject>(parts: KindParts<T>): KindDecla
     validateSubresourceUpdate,
     prepareForCreate,
     prepareForUpdate,
-    ...(hasStatus ? { prepareForStatusUpdate } : {}),
+    ...definedFields({ prepareForStatusUpdate: hasStatus ? prepareForStatusUpdate : undefined }),
     columns: parts.columns ?? defaultColumns,
     row: parts.row ?? ((object) => [object.metadata.name, object.metadata.creationTimestamp ?? null]),
-    ...(parts.selectableFields === undefined ? {} : { selectableFields: parts.selectableFields }),
+    ...definedFields({ selectableFields: parts.selectableFields }),
     nameRule,
   };
 }

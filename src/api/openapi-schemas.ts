@@ -1,7 +1,8 @@
 // Turns the structure of API objects into OpenAPI v2 and v3 schemas.
 import { describe } from './meta/descriptions.ts';
+import { definedFields, nonEmpty, omitEmpty } from './meta/defined-fields.ts';
 import { enumOf, unionFacts, factsOf } from './meta/structure-facts.ts';
-import { definitionOf, fullDefinitionName, type Definition, type Field, type Shape } from './meta/structure.ts';
+import { definitionOf, fullDefinitionName, patchStrategiesOf, type Definition, type Field, type Shape } from './meta/structure.ts';
 
 /** Schemas that are no struct of the structure: the parts of a custom resource's schema that may be anything, and the server's version. */
 const looseSchemas: Readonly<Record<string, Node>> = {
@@ -14,7 +15,10 @@ const looseSchemas: Readonly<Record<string, Node>> = {
     type: 'object',
     required: ['major', 'minor', 'gitVersion', 'gitCommit', 'gitTreeState', 'buildDate', 'goVersion', 'compiler', 'platform'],
     properties: Object.fromEntries(
-      'buildDate compiler emulationMajor emulationMinor gitCommit gitTreeState gitVersion goVersion major minCompatibilityMajor minCompatibilityMinor minor platform'
+      (
+        'buildDate compiler emulationMajor emulationMinor gitCommit gitTreeState gitVersion ' +
+        'goVersion major minCompatibilityMajor minCompatibilityMinor minor platform'
+      )
         .split(' ')
         .map((name) => [name, { type: 'string' }]),
     ),
@@ -34,10 +38,14 @@ const looseFields: Readonly<Record<string, string>> = {
 
 /** Every group version that kube-apiserver has ever known takes DeleteOptions and sends WatchEvents of its own. */
 const optionVersions =
-  ' v1;admission.k8s.io v1,v1beta1;admissionregistration.k8s.io v1,v1alpha1,v1beta1;apiextensions.k8s.io v1,v1beta1;apiregistration.k8s.io v1,v1beta1;apps v1,v1beta1,v1beta2;authentication.k8s.io v1,v1alpha1,v1beta1;' +
-  'authorization.k8s.io v1,v1beta1;autoscaling v1,v2;batch v1,v1beta1;certificates.k8s.io v1,v1alpha1,v1beta1;coordination.k8s.io v1,v1alpha2,v1beta1;discovery.k8s.io v1,v1beta1;events.k8s.io v1,v1beta1;' +
-  'extensions v1beta1;flowcontrol.apiserver.k8s.io v1,v1beta1,v1beta2,v1beta3;imagepolicy.k8s.io v1alpha1;internal.apiserver.k8s.io v1alpha1;networking.k8s.io v1,v1beta1;node.k8s.io v1,v1alpha1,v1beta1;policy v1,v1beta1;' +
-  'rbac.authorization.k8s.io v1,v1alpha1,v1beta1;resource.k8s.io v1,v1alpha3,v1beta1,v1beta2;scheduling.k8s.io v1,v1alpha2,v1beta1;storage.k8s.io v1,v1alpha1,v1beta1;storagemigration.k8s.io v1beta1';
+  ' v1;admission.k8s.io v1,v1beta1;admissionregistration.k8s.io v1,v1alpha1,v1beta1;apiextensions.k8s.io ' +
+  'v1,v1beta1;apiregistration.k8s.io v1,v1beta1;apps v1,v1beta1,v1beta2;authentication.k8s.io v1,v1alpha1,v1beta1;' +
+  'authorization.k8s.io v1,v1beta1;autoscaling v1,v2;batch v1,v1beta1;certificates.k8s.io ' +
+  'v1,v1alpha1,v1beta1;coordination.k8s.io v1,v1alpha2,v1beta1;discovery.k8s.io v1,v1beta1;events.k8s.io v1,v1beta1;' +
+  'extensions v1beta1;flowcontrol.apiserver.k8s.io v1,v1beta1,v1beta2,v1beta3;imagepolicy.k8s.io ' +
+  'v1alpha1;internal.apiserver.k8s.io v1alpha1;networking.k8s.io v1,v1beta1;node.k8s.io v1,v1alpha1,v1beta1;policy v1,v1beta1;' +
+  'rbac.authorization.k8s.io v1,v1alpha1,v1beta1;resource.k8s.io v1,v1alpha3,v1beta1,v1beta2;scheduling.k8s.io ' +
+  'v1,v1alpha2,v1beta1;storage.k8s.io v1,v1alpha1,v1beta1;storagemigration.k8s.io v1beta1';
 
 function kindsOf(definition: Definition): readonly Node[] {
   const { name, object, fields } = definition;
@@ -142,11 +150,7 @@ function fieldSchema(definition: Definition, field: Field, dialect: OpenApiDiale
   } else if (field.shape.kind === 'map' && field.merge === 'atomic') extensions['x-kubernetes-map-type'] = 'atomic';
   if (factsOf(definition.name, field.name).mapType === 'granular') extensions['x-kubernetes-map-type'] = 'granular';
   if (field.patchKey) extensions['x-kubernetes-patch-merge-key'] = field.patchKey;
-  const strategy = [
-    ...(field.patchReplace ? ['replace'] : []),
-    ...(field.patchKey === undefined ? [] : ['merge']),
-    ...(field.retainKeys ? ['retainKeys'] : []),
-  ].join(',');
+  const strategy = patchStrategiesOf(field).join(',');
   if (strategy !== '') extensions['x-kubernetes-patch-strategy'] = strategy;
   const allowed = enumOf(definition, field);
   const values = allowed === undefined || field.shape.kind === 'list' || field.shape.kind === 'map' ? {} : { enum: allowed };
@@ -186,22 +190,23 @@ function definitionSchema(definition: Definition, dialect: OpenApiDialect, used:
   const description = describe(definition.name);
   const union = unionFacts[definition.name];
   return {
-    ...(description === '' ? {} : { description }),
+    ...omitEmpty({ description }),
     type: 'object',
-    ...(required.length === 0 ? {} : { required }),
-    ...(definition.fields.size === 0 ? {} : { properties }),
-    ...(kindsOf(definition).length === 0 ? {} : { 'x-kubernetes-group-version-kind': kindsOf(definition) }),
-    ...(union === undefined
-      ? {}
-      : {
-          'x-kubernetes-unions': [
-            {
-              ...(union.discriminator === undefined ? {} : { discriminator: union.discriminator }),
-              'fields-to-discriminateBy': union.fields,
-            },
-          ],
-        }),
-    ...(definition.atomic ? { 'x-kubernetes-map-type': 'atomic' } : {}),
+    ...definedFields({
+      required: nonEmpty(required),
+      properties: definition.fields.size === 0 ? undefined : properties,
+      'x-kubernetes-group-version-kind': nonEmpty(kindsOf(definition)),
+      'x-kubernetes-unions':
+        union === undefined
+          ? undefined
+          : [
+              {
+                ...(union.discriminator === undefined ? {} : { discriminator: union.discriminator }),
+                'fields-to-discriminateBy': union.fields,
+              },
+            ],
+      'x-kubernetes-map-type': definition.atomic ? 'atomic' : undefined,
+    }),
   };
 }
 

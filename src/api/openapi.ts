@@ -1,5 +1,6 @@
 // The OpenAPI documents that the server serves, made from the structure. Real kubectl needs them for validation, explain and apply.
 import type { CustomKind, KindDeclaration } from './contract.ts';
+import { definedFields, nonEmpty } from './meta/defined-fields.ts';
 import { findDefinition, fullDefinitionName, shortDefinitionName } from './meta/structure.ts';
 import { type Node, type OpenApiDialect, refTo, schemasOf } from './openapi-schemas.ts';
 
@@ -35,15 +36,16 @@ function operation(
     Object.fromEntries(types.map((type) => [type, { schema: { $ref: refTo(name, 'v3') } }]));
   return {
     tags: [kind.group === '' ? 'core_v1' : kind.group],
-    ...(parameters.length === 0 ? {} : { parameters }),
-    ...(body.length === 0
-      ? {}
-      : {
-          requestBody: {
-            content: content(body, body.length > 1 ? 'io.k8s.apimachinery.pkg.apis.meta.v1.Patch' : definition),
-            required: true,
-          },
-        }),
+    ...definedFields({
+      parameters: nonEmpty(parameters),
+      requestBody:
+        body.length === 0
+          ? undefined
+          : {
+              content: content(body, body.length > 1 ? 'io.k8s.apimachinery.pkg.apis.meta.v1.Patch' : definition),
+              required: true,
+            },
+    }),
     responses: { '200': { description: 'OK', content: content(['application/json'], definition) } },
     'x-kubernetes-action': action,
     'x-kubernetes-group-version-kind': { group: kind.group, version: kind.version, kind: kind.kind },
@@ -62,31 +64,33 @@ function pathsOf(kind: DescribedKind, definition: string): Readonly<Record<strin
   const paths: Record<string, Node> = {
     [collection]: {
       parameters: namespace,
-      ...(can('list')
-        ? {
-            get: operation(
+      ...definedFields({
+        get: can('list')
+          ? operation(
               kind,
               'list',
               ['continue', 'fieldSelector', 'labelSelector', 'limit', 'resourceVersion', 'watch'].map(parameter),
               list,
-            ),
-          }
-        : {}),
-      ...(can('create') ? { post: operation(kind, 'post', writeParameters, definition, ['*/*']) } : {}),
-      ...(can('deletecollection')
-        ? { delete: operation(kind, 'deletecollection', [], 'io.k8s.apimachinery.pkg.apis.meta.v1.Status') }
-        : {}),
+            )
+          : undefined,
+        post: can('create') ? operation(kind, 'post', writeParameters, definition, ['*/*']) : undefined,
+        delete: can('deletecollection')
+          ? operation(kind, 'deletecollection', [], 'io.k8s.apimachinery.pkg.apis.meta.v1.Status')
+          : undefined,
+      }),
     },
   };
   if (can('get') || can('delete')) {
     paths[`${collection}/{name}`] = {
       parameters: [{ name: 'name', in: 'path', required: true, schema: { type: 'string', uniqueItems: true } }, ...namespace],
-      ...(can('get') ? { get: operation(kind, 'get', [], definition) } : {}),
-      ...(can('update') ? { put: operation(kind, 'put', writeParameters, definition, ['*/*']) } : {}),
-      ...(can('delete') ? { delete: operation(kind, 'delete', [], 'io.k8s.apimachinery.pkg.apis.meta.v1.Status') } : {}),
-      ...(can('patch')
-        ? { patch: operation(kind, 'patch', patchParameters, definition, kind.custom === undefined ? patchTypes : customPatchTypes) }
-        : {}),
+      ...definedFields({
+        get: can('get') ? operation(kind, 'get', [], definition) : undefined,
+        put: can('update') ? operation(kind, 'put', writeParameters, definition, ['*/*']) : undefined,
+        delete: can('delete') ? operation(kind, 'delete', [], 'io.k8s.apimachinery.pkg.apis.meta.v1.Status') : undefined,
+        patch: can('patch')
+          ? operation(kind, 'patch', patchParameters, definition, kind.custom === undefined ? patchTypes : customPatchTypes)
+          : undefined,
+      }),
     };
   }
   return paths;

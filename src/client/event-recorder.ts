@@ -244,9 +244,9 @@ function referenceOf(object: ApiObject, fieldPath: string | undefined): Record<s
   const { namespace, name, uid, resourceVersion } = object.metadata;
   return {
     kind: object.kind,
-    ...(namespace === undefined ? {} : { namespace }),
+    ...definedFields({ namespace }),
     name,
-    ...(uid === undefined ? {} : { uid }),
+    ...definedFields({ uid }),
     apiVersion: object.apiVersion,
     ...definedFields({ resourceVersion, fieldPath }),
   };

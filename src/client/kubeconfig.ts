@@ -73,9 +73,11 @@ export function readKubeconfig(text: string, readFile: (path: string) => string 
   return {
     server: stringOrEmpty(cluster['server']) || 'http://localhost:8080',
     tls,
-    ...(typeof user['token'] === 'string' && user['token'] !== '' ? { token: user['token'] } : {}),
-    ...(typeof user['tokenFile'] === 'string' ? { tokenFile: user['tokenFile'] } : {}),
-    ...(typeof user['as'] === 'string' ? { impersonate: { user: user['as'] } } : {}),
+    ...definedFields({
+      token: typeof user['token'] === 'string' && user['token'] !== '' ? user['token'] : undefined,
+      tokenFile: typeof user['tokenFile'] === 'string' ? user['tokenFile'] : undefined,
+      impersonate: typeof user['as'] === 'string' ? { user: user['as'] } : undefined,
+    }),
     namespace: stringOrEmpty(chosen['namespace']) || 'default',
     context: contextName,
     cluster: clusterName,

@@ -1,4 +1,5 @@
 // A REST client for one API server or load balancer: paths, verbs, errors, and retries that the server asks for.
+import { definedFields } from '../api/meta/defined-fields.ts';
 import type { ApiObject, ListOf, Status } from '../api/meta/object.ts';
 import { NetworkError } from '../kernel/network/network-error.ts';
 import type { DialOptions, TrafficClass, Host } from '../kernel/host.ts';
@@ -169,8 +170,7 @@ class RestClient implements ClosableApiClient {
     };
     try {
       const stream = yield* this.http.open(request, {
-        ...(options?.timeoutMs === undefined ? {} : { timeoutMs: options.timeoutMs }),
-        ...(watching ? { family: 'watch' as const } : {}),
+        ...definedFields({ timeoutMs: options?.timeoutMs, family: watching ? ('watch' as const) : undefined }),
         note: `${watching ? 'WATCH' : method} ${plainPath}`,
       });
       this.count(method, stream.response.status);

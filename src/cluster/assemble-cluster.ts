@@ -1,4 +1,5 @@
 // Creates a cluster's machines with their files and units and powers them on at time 0. The programs do the rest.
+import { definedFields } from '../api/meta/defined-fields.ts';
 import type { Program } from '../kernel/host.ts';
 import { createWorld } from '../kernel/create-world.ts';
 import { createRandom } from '../kernel/random.ts';
@@ -139,10 +140,12 @@ function identities(topology: Topology, seed: number, epochMs: number): Pick<Con
     serviceCidr,
     extraSans: controlPlaneMachines(topology).map((each) => each.address),
     tokenFile: topology.tokens.length > 0,
-    ...(topology.podRouter === undefined ? {} : { podRouter: topology.podRouter }),
-    ...(topology.machines.some((machine) => machine.role === 'etcd')
-      ? { externalEtcd: etcdMachinesOf(topology).map((each) => `https://${each.address}:2379`) }
-      : {}),
+    ...definedFields({
+      podRouter: topology.podRouter,
+      externalEtcd: topology.machines.some((machine) => machine.role === 'etcd')
+        ? etcdMachinesOf(topology).map((each) => `https://${each.address}:2379`)
+        : undefined,
+    }),
   });
   return { plan, signer: { random, wallMs: epochMs, authorities }, serviceAccountKey: random.hex(32) };
 }

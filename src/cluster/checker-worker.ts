@@ -76,9 +76,7 @@ export class Worker {
       type: 'checker.answered',
       id,
       key,
-      ...definedFields({ answer, value }),
-      ...(object === undefined ? {} : { revision: revisionOf(object) }),
-      ...(atRevision === undefined ? {} : { atRevision }),
+      ...definedFields({ answer, value, revision: object === undefined ? undefined : revisionOf(object), atRevision }),
     });
     this.count(operation, answer);
     if (object !== undefined) this.seen.set(key, object);

@@ -267,7 +267,8 @@ describe.skipIf(!existsSync(folder))('the requests that follow', () => {
     });
   }
 
-  test("delete-pod: are those of the drain from the eviction on (the recording of this one holds only the collector's and the quota's discovery)", () => {
+  // The recording of delete-pod holds only discovery requests, so the drain's recording serves as the reference.
+  test('delete-pod: match those of a drain, from the eviction on', () => {
     expect(recorded('delete-pod')).toEqual([]);
     const others = (requests: readonly Request[]): string[] =>
       [...countKinds(requests).keys()]
@@ -291,7 +292,7 @@ describe.skipIf(!existsSync(folder))('the requests that follow', () => {
     expect(broken).toEqual([]);
   });
 
-  test("node-failure: at the recorded times, of which only the phase of the kubelet's last renewal (10 s) and of the monitor (5 s) is chance", () => {
+  test("node-failure: happen at the recorded times, within the kubelet's renewal (10 s) and the monitor's period (5 s)", () => {
     const times = (requests: readonly Request[]) => {
       const at = (kind: string): number[] => requests.filter((each) => kindOf(each) === kind).map((each) => each.atMs);
       return {

@@ -34,7 +34,8 @@ describe('kubectl cp', () => {
     expect(shell('cd /root && kubectl cp site box:/tmp/other && kubectl exec box -- cat /tmp/other/index.html')).toBe('hello\n');
     expect(
       shell(
-        'cd /root && kubectl cp --no-preserve site/index.html default/box:/tmp/one.html -c box && kubectl cp box:/tmp/one.html ./one && cat one',
+        'cd /root && kubectl cp --no-preserve site/index.html default/box:/tmp/one.html ' +
+          '-c box && kubectl cp box:/tmp/one.html ./one && cat one',
       ),
     ).toBe("tar: removing leading '/' from member names\nhello\n");
   });
@@ -52,7 +53,9 @@ describe('kubectl cp', () => {
 describe('kubectl proxy', () => {
   it('serves the API, and a watch of it, to whoever asks on the laptop', () => {
     const output = shell(
-      'kubectl proxy --www=/root/site & sleep 1; curl -s localhost:8001/api/v1/namespaces/default/pods/box/status; echo; curl -s localhost:8001/static/index.html; curl -s -m 2 "http://127.0.0.1:8001/api/v1/namespaces/default/pods?watch=true&timeoutSeconds=1"; kill %1',
+      'kubectl proxy --www=/root/site & sleep 1; curl -s localhost:8001/api/v1/namespaces/default/pods/box/status; ' +
+        'echo; curl -s localhost:8001/static/index.html; ' +
+        'curl -s -m 2 "http://127.0.0.1:8001/api/v1/namespaces/default/pods?watch=true&timeoutSeconds=1"; kill %1',
     );
     expect(output).toMatch(/^Starting to serve on 127\.0\.0\.1:8001\n/);
     expect(output).toMatch(/"name": ?"box"/);
@@ -62,7 +65,10 @@ describe('kubectl proxy', () => {
 
   it('lets through what it was told to, below the prefix it was told', () => {
     const output = shell(
-      'kubectl proxy --port=8002 --api-prefix=/custom/ --reject-paths=secrets & sleep 1; for p in /custom/version /version /custom/api/v1/secrets /custom/api/v1/nothing; do curl -s -o /dev/null -w "%{http_code}\\n" localhost:8002$p; done; curl -s -o /dev/null -w "%{http_code}\\n" -H "Host: evil.example" localhost:8002/custom/version; kubectl proxy --port=8002; kill %1',
+      'kubectl proxy --port=8002 --api-prefix=/custom/ --reject-paths=secrets & sleep 1; for p in /custom/version /version ' +
+        '/custom/api/v1/secrets /custom/api/v1/nothing; do curl -s -o /dev/null -w "%{http_code}\\n' +
+        '" localhost:8002$p; done; curl -s -o /dev/null -w "%{http_code}\\n' +
+        '" -H "Host: evil.example" localhost:8002/custom/version; kubectl proxy --port=8002; kill %1',
     );
     expect(output).toBe(
       'Starting to serve on 127.0.0.1:8002\n200\n404\n403\n404\n403\nerror: listen tcp 127.0.0.1:8002: bind: address already in use\n',
@@ -83,7 +89,8 @@ describe('kubectl', () => {
   it('makes what was got elsewhere anew, and shows managed fields to paths', () => {
     expect(
       shell(
-        'kubectl create configmap once --from-literal=a=b -o yaml > /root/once.yaml; kubectl delete cm once; kubectl create -f /root/once.yaml; kubectl get cm once -o jsonpath="{.metadata.managedFields[*].manager}"',
+        'kubectl create configmap once --from-literal=a=b -o yaml > /root/once.yaml; kubectl delete cm once; ' +
+          'kubectl create -f /root/once.yaml; kubectl get cm once -o jsonpath="{.metadata.managedFields[*].manager}"',
       ),
     ).toMatch(/configmap\/once created\nkubectl-create$/);
     expect(shell('kubectl create -f /root/once.yaml -l no=such')).toBe('error: no objects passed to create\n');
@@ -91,18 +98,36 @@ describe('kubectl', () => {
 
   it('applies the other member of a union, and replaces whatever the version', () => {
     const deployment = (strategy: string): string =>
-      `{"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"union"},"spec":{"replicas":0,"strategy":{"type":"${strategy}"},"selector":{"matchLabels":{"a":"b"}},"template":{"metadata":{"labels":{"a":"b"}},"spec":{"containers":[{"name":"c","image":"nginx"}],"volumes":[{"name":"v",${strategy === 'Recreate' ? '"hostPath":{"path":"/data"}' : '"emptyDir":{}'}}]}}}}`;
+      JSON.stringify({
+        apiVersion: 'apps/v1',
+        kind: 'Deployment',
+        metadata: { name: 'union' },
+        spec: {
+          replicas: 0,
+          strategy: { type: strategy },
+          selector: { matchLabels: { a: 'b' } },
+          template: {
+            metadata: { labels: { a: 'b' } },
+            spec: {
+              containers: [{ name: 'c', image: 'nginx' }],
+              volumes: [strategy === 'Recreate' ? { name: 'v', hostPath: { path: '/data' } } : { name: 'v', emptyDir: {} }],
+            },
+          },
+        },
+      });
     expect(
       shell(`echo '${deployment('RollingUpdate')}' | kubectl apply -f - && echo '${deployment('Recreate')}' | kubectl apply -f -`),
     ).toBe('deployment.apps/union created\ndeployment.apps/union configured\n');
     expect(
       shell(
-        'echo \'{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"once","resourceVersion":"0"},"data":{"a":"c"}}\' | kubectl replace -f -',
+        'echo \'{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"once",' +
+          '"resourceVersion":"0"},"data":{"a":"c"}}\' | kubectl replace -f -',
       ),
     ).toBe('configmap/once replaced\n');
     expect(
       shell(
-        'kubectl get pod box -o json | grep -v -i priority > /root/box.json; kubectl replace -f /root/box.json && kubectl get pod box -o jsonpath="{.spec.priority}{.spec.preemptionPolicy}"',
+        'kubectl get pod box -o json | grep -v -i priority > /root/box.json; ' +
+          'kubectl replace -f /root/box.json && kubectl get pod box -o jsonpath="{.spec.priority}{.spec.preemptionPolicy}"',
       ),
     ).toBe('pod/box replaced\n0PreemptLowerPriority');
   });
@@ -115,10 +140,15 @@ describe('kubectl', () => {
   it('keeps each entry of several kubeconfigs in its file', () => {
     expect(
       shell(
-        'cd /root && export KUBECONFIG=a.cfg:b.cfg && kubectl --kubeconfig=a.cfg config set-cluster one --server=http://a >/dev/null && kubectl --kubeconfig=b.cfg config set-context two --cluster=one > /dev/null && kubectl config use-context two && kubectl config set-context --current --namespace=x && kubectl config get-contexts --no-headers && cat a.cfg b.cfg',
+        'cd /root && export KUBECONFIG=a.cfg:b.cfg && kubectl --kubeconfig=a.cfg config set-cluster one --server=http://a ' +
+          '>/dev/null && kubectl --kubeconfig=b.cfg config set-context two --cluster=one > /dev/null && kubectl config use-context ' +
+          'two && kubectl config set-context --current --namespace=x && kubectl config get-contexts --no-headers && cat a.cfg b.cfg',
       ),
     ).toBe(
-      'Switched to context "two".\nContext "two" modified.\n*     two   one         x\napiVersion: v1\nclusters:\n- cluster:\n    server: http://a\n  name: one\ncontexts: null\ncurrent-context: two\nkind: Config\nusers: null\napiVersion: v1\nclusters: null\ncontexts:\n- context:\n    cluster: one\n    namespace: x\n    user: ""\n  name: two\ncurrent-context: ""\nkind: Config\nusers: null\n',
+      'Switched to context "two".\nContext "two" modified.\n*     two   one         x\napiVersion: v1\n' +
+        'clusters:\n- cluster:\n    server: http://a\n  name: one\ncontexts: null\ncurrent-context: two\n' +
+        'kind: Config\nusers: null\napiVersion: v1\nclusters: null\ncontexts:\n- context:\n    cluster: one\n' +
+        '    namespace: x\n    user: ""\n  name: two\ncurrent-context: ""\nkind: Config\nusers: null\n',
     );
   });
 
@@ -127,19 +157,22 @@ describe('kubectl', () => {
       `{"apiVersion":"v1","kind":"Service","metadata":{"name":"kept"},"spec":{"clusterIP":"${ip}","ports":[{"port":80}]}}`;
     expect(
       shell(
-        `echo '${service('None')}' | kubectl apply -f - && echo '${service('10.0.0.12')}' | kubectl apply --force -f -; kubectl get svc kept -o jsonpath='{.spec.clusterIP}'`,
+        `echo '${service('None')}' | kubectl apply -f - && echo '${service('10.0.0.12')}' | kubectl apply --force -f -; ` +
+          `kubectl get svc kept -o jsonpath='{.spec.clusterIP}'`,
       ),
     ).toMatch(/^service\/kept created\nThe Service "kept" is invalid: .*current range\nNone$/);
   });
 
   it('does what it can of several files', () => {
     shell(
-      'mkdir /root/some && echo \'{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"fine"}}\' > /root/some/a.json && echo \'{"apiVersion":"v1"}\' > /root/some/b.json && kubectl apply -f /root/some/a.json',
+      'mkdir /root/some && echo \'{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"fine"}}\' > ' +
+        '/root/some/a.json && echo \'{"apiVersion":"v1"}\' > /root/some/b.json && kubectl apply -f /root/some/a.json',
     );
     expect(shell('kubectl get -f /root/some -o name')).toMatch(/^configmap\/fine\n(error: )?unable to decode/);
     expect(
       shell(
-        'echo \'{"apiVersion":"v1","kind":"Pod","metadata":{"name":"nowhere","labels":{"a":"b"}},"spec":{"containers":[]}}\' | kubectl expose --port=80 -f -',
+        'echo \'{"apiVersion":"v1","kind":"Pod","metadata":{"name":"nowhere",' +
+          '"labels":{"a":"b"}},"spec":{"containers":[]}}\' | kubectl expose --port=80 -f -',
       ),
     ).toBe('service/nowhere exposed\n');
     expect(shell('kubectl set selector svc nowhere c=d --resource-version=1; kubectl set selector svc nowhere c=d')).toMatch(

@@ -53,17 +53,12 @@ export function kubeletUnit({ topology }: Context, plan: MachinePlan) {
   const onControlPlane = plan.role === 'master';
   // A kubelet without an API server runs only static pods. kubeadm's guide runs external etcd this way.
   const standalone = plan.role === 'etcd' || (onControlPlane && !topology.controlPlaneHasNodes);
-  return {
-    program: 'kubelet',
-    args: [
-      '--config=/var/lib/kubelet/config.yaml',
-      ...(standalone ? [] : ['--bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf', '--kubeconfig=/etc/kubernetes/kubelet.conf']),
-      `--hostname-override=${plan.name}`,
-      `--node-ip=${plan.address}`,
-      ...(topology.instantRuntime ? ['--volume-round-ms=0'] : []),
-      ...(plan.zone === undefined ? [] : [`--node-labels=topology.kubernetes.io/region=region-1,topology.kubernetes.io/zone=${plan.zone}`]),
-    ],
-  };
+  const args = ['--config=/var/lib/kubelet/config.yaml'];
+  if (!standalone) args.push('--bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf', '--kubeconfig=/etc/kubernetes/kubelet.conf');
+  args.push(`--hostname-override=${plan.name}`, `--node-ip=${plan.address}`);
+  if (topology.instantRuntime) args.push('--volume-round-ms=0');
+  if (plan.zone !== undefined) args.push(`--node-labels=topology.kubernetes.io/region=region-1,topology.kubernetes.io/zone=${plan.zone}`);
+  return { program: 'kubelet', args };
 }
 
 export function masterUnits(context: Context, plan: MachinePlan) {
@@ -93,7 +88,8 @@ export function masterUnits(context: Context, plan: MachinePlan) {
 
 const corefilePath = '/etc/coredns/Corefile';
 const corefile =
-  '.:53 {\n  errors\n  kubernetes cluster.local in-addr.arpa ip6.arpa {\n    kubeconfig /etc/kubernetes/admin.conf\n    pods insecure\n    ttl 30\n  }\n  forward . /etc/resolv.conf\n}\n';
+  '.:53 {\n  errors\n  kubernetes cluster.local in-addr.arpa ip6.arpa {\n' +
+  '    kubeconfig /etc/kubernetes/admin.conf\n    pods insecure\n    ttl 30\n  }\n  forward . /etc/resolv.conf\n}\n';
 export const proxyKubeconfigPath = '/var/lib/kube-proxy/kubeconfig.conf';
 
 /** In a cluster without add-on pods (a managed cluster), units of the machines provide routes, Service rules and DNS. */
@@ -127,7 +123,8 @@ export function bareFiles({ topology, plan, proxyMode }: Context, machine: Machi
 function containerdFiles(topology: Topology): Record<string, unknown> {
   const name = topology.runtime === undefined ? '' : `runtime_name = "${topology.runtime}"\n`;
   return {
-    '/etc/containerd/config.toml': `version = 3\n${name}${topology.instantRuntime ? 'instant = true\n' : ''}sandbox_image = "${pauseImage}"\n`,
+    '/etc/containerd/config.toml':
+      `version = 3\n${name}${topology.instantRuntime ? 'instant = true\n' : ''}sandbox_image ` + `= "${pauseImage}"\n`,
   };
 }
 
@@ -143,7 +140,7 @@ export function nodeFiles({ topology, plan, signer }: Context, machine: MachineP
   const serving =
     topology.equipped === true ? signedKubeletServing(signer, machine) : kubeletServing(signer.random, machine, signer.wallMs);
   const isNode = machine.role === 'worker' || (machine.role === 'master' && topology.controlPlaneHasNodes);
-  return {
+  const files: Record<string, unknown> = {
     [kubeletConfigPath]: kubeletConfigurationText(topology, topology.maxPods),
     '/var/lib/kubelet/pki/kubelet.crt': encodeCertificate(serving.certificate),
     '/var/lib/kubelet/pki/kubelet.key': encodePrivateKey(serving.privateKey),
@@ -152,19 +149,16 @@ export function nodeFiles({ topology, plan, signer }: Context, machine: MachineP
     [kubeletFlagsPath]: kubeletFlagsText(
       machine.role === 'master' && isNode && !topology.controlPlaneSchedulable ? [controlPlaneTaint] : [],
     ),
-    ...(isNode ? kubeletIdentityFiles(signer, plan, machine) : {}),
-    ...(topology.addons || !isNode
-      ? {}
-      : {
-          '/etc/cni/net.d/10-bridge.conflist': JSON.stringify({
-            name: 'bridge',
-            cniVersion: '1.0.0',
-            plugins: [{ type: 'calico', ipam: { type: 'host-local' }, podCidrFromNode: true }],
-          }),
-        }),
-    ...(hasNetworkUnits(topology) ? { [proxyKubeconfigPath]: proxyConf({ topology, plan, signer }) } : {}),
-    ...preloadedImages(machine, topology),
   };
+  if (isNode) Object.assign(files, kubeletIdentityFiles(signer, plan, machine));
+  if (isNode && !topology.addons)
+    files['/etc/cni/net.d/10-bridge.conflist'] = JSON.stringify({
+      name: 'bridge',
+      cniVersion: '1.0.0',
+      plugins: [{ type: 'calico', ipam: { type: 'host-local' }, podCidrFromNode: true }],
+    });
+  if (hasNetworkUnits(topology)) files[proxyKubeconfigPath] = proxyConf({ topology, plan, signer });
+  return { ...files, ...preloadedImages(machine, topology) };
 }
 
 export function proxyConf({ plan, signer }: Pick<Context, 'topology' | 'plan' | 'signer'>): string {
@@ -178,26 +172,24 @@ export function controlPlaneFiles(context: Context, machine: MachinePlan): Recor
   const kubeconfigs = kubeconfigSpecs
     .filter((spec) => machine.slot === 0 || spec.file !== 'super-admin.conf')
     .map((spec) => [`${kubernetesFolder}/${spec.file}`, kubeconfigFor(signer, plan, machine, spec)] as const);
-  return {
+  const files: Record<string, unknown> = {
     ...sharedFiles(signer.authorities, context.serviceAccountKey),
     ...machineCertificateFiles(signer, plan, machine),
     ...manifestFiles(plan, machine, { initialCluster: etcdMachinesOf(topology), state: 'new' }),
     ...Object.fromEntries(kubeconfigs),
-    ...(hasNetworkUnits(topology) ? { [corefilePath]: corefile } : {}),
-    '/etc/kubernetes/admin.conf': adminConf(context),
-    '/root/.kube/config': adminConf(context),
-    ...(topology.tokens.length === 0 ? {} : { '/etc/kubernetes/pki/tokens.csv': topology.tokens.join('\n') + '\n' }),
-    ...(machine.slot !== 0
-      ? {}
-      : {
-          [firstBootConfigPath]: {
-            addons: topology.addons,
-            storage: topology.equipped === true,
-            plan,
-            proxyMode: context.proxyMode,
-          } satisfies FirstBootConfig,
-        }),
   };
+  if (hasNetworkUnits(topology)) files[corefilePath] = corefile;
+  files['/etc/kubernetes/admin.conf'] = adminConf(context);
+  files['/root/.kube/config'] = adminConf(context);
+  if (topology.tokens.length > 0) files['/etc/kubernetes/pki/tokens.csv'] = topology.tokens.join('\n') + '\n';
+  if (machine.slot === 0)
+    files[firstBootConfigPath] = {
+      addons: topology.addons,
+      storage: topology.equipped === true,
+      plan,
+      proxyMode: context.proxyMode,
+    } satisfies FirstBootConfig;
+  return files;
 }
 
 export function etcdFiles({ topology, plan, signer }: Context, machine: MachinePlan): Record<string, unknown> {

@@ -29,7 +29,8 @@ it('F3: built-in kinds warn', () => {
     ports: [{containerPort: 80}, {containerPort: 80}, {containerPort: 80, protocol: UDP}], resources: {limits: {memory: 100500m}}}`;
   const template = `{metadata: {labels: {app: w}}, spec: {nodeSelector: {beta.kubernetes.io/os: linux}, containers: [${container}]}}`;
   expect(warnings(object('apps/v1 Deployment', 'shop.web', `spec: {selector: {matchLabels: {app: w}}, template: ${template}}`))).toEqual([
-    'metadata.name: this is used in Pod names and hostnames, which can result in surprising behavior; a DNS label is recommended: [must not contain dots]',
+    'metadata.name: this is used in Pod names and hostnames, which can result in surprising behavior; ' +
+      'a DNS label is recommended: [must not contain dots]',
     'spec.template.spec.nodeSelector[beta.kubernetes.io/os]: deprecated since v1.14; use "kubernetes.io/os" instead',
     'spec.template.spec.containers[0].resources.limits[memory]: fractional byte value "100500m" is invalid, must be an integer',
     'spec.template.spec.containers[0].env[1]: hides previous definition of "A", which may be dropped when using apply',
@@ -92,7 +93,8 @@ it.each([
 });
 
 it('F8: an aggregated API that is down answers in plain text', () => {
-  const spec = `spec: {group: metrics.k8s.io, version: v1beta1, groupPriorityMinimum: 100, versionPriority: 100, insecureSkipTLSVerify: true,
+  const spec = `spec: {group: metrics.k8s.io, version: v1beta1, groupPriorityMinimum: 100, versionPriority: 100,
+  insecureSkipTLSVerify: true,
     service: {name: none, namespace: kube-system}}`;
   apply(object('apiregistration.k8s.io/v1 APIService', 'v1beta1.metrics.k8s.io', spec));
   const answer = ask('sleep 1; kubectl get --raw /apis/metrics.k8s.io/v1beta1/pods');

@@ -39,12 +39,15 @@ describe('volumes', () => {
   const apply = (yaml: string): void => void shell(`kubectl apply -f - <<'EOF'\n${yaml}EOF`);
   const messages = (kind: string, name: string): string =>
     shell(
-      `kubectl get events --field-selector involvedObject.kind=${kind},involvedObject.name=${name} -o jsonpath='{range .items[*]}{.reason}: {.message}{"\\n"}{end}'`,
+      `kubectl get events --field-selector involvedObject.kind=${kind},involvedObject.name=${name} ` +
+        `-o jsonpath='{range .items[*]}{.reason}: {.message}{"\\n"}{end}'`,
     );
 
   it('that wait for their first consumer are bound on the node where the pod can run', () => {
     apply(
-      `apiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata: {name: local}\nprovisioner: kubernetes.io/no-provisioner\nvolumeBindingMode: WaitForFirstConsumer\n${local('small', '1Gi', 'w2-k8s')}${local('large', '5Gi', 'w3-k8s')}${claim('data', 'storageClassName: local')}`,
+      'apiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata: {name: local}\n' +
+        'provisioner: kubernetes.io/no-provisioner\nvolumeBindingMode: WaitForFirstConsumer\n' +
+        `${local('small', '1Gi', 'w2-k8s')}${local('large', '5Gi', 'w3-k8s')}${claim('data', 'storageClassName: local')}`,
     );
     world.run(world.nowMs + 5000);
     expect(shell('kubectl get pvc --no-headers')).toMatch(/^data +Pending +local +<unset> +\d+s\n$/);
@@ -104,7 +107,8 @@ kind: Pod
 metadata: {name: scratch}
 spec:
   containers: [{name: c, image: nginx, volumeMounts: [{name: tmp, mountPath: /tmp}]}]
-  volumes: [{name: tmp, ephemeral: {volumeClaimTemplate: {metadata: {labels: {of: scratch}}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}}}]
+  volumes: [{name: tmp, ephemeral: {volumeClaimTemplate: {metadata: {labels: {of: scratch}},
+    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}}}]
 `);
     world.run(world.nowMs + 60_000);
     expect(shell('kubectl get pod scratch --no-headers')).toMatch(/Running/);

@@ -101,12 +101,9 @@ function checkProse(lesson: Lesson, problems: Problem[]): void {
         problems.push({ file: name, line: 0, message: `step "${step.id}" has no section` });
         continue;
       }
-      const wanted = [
-        ...(step.ask === undefined ? [] : [...step.ask.options, 'why']),
-        ...(step.checks.length > 0 ? ['seen'] : []),
-        ...step.checks.map((check) => check.id),
-        ...step.hints.map((hint) => hint.id),
-      ];
+      const wanted = step.ask === undefined ? [] : [...step.ask.options, 'why'];
+      if (step.checks.length > 0) wanted.push('seen');
+      for (const { id } of [...step.checks, ...step.hints]) wanted.push(id);
       for (const id of wanted)
         if ((section.texts[id] ?? []).length === 0)
           problems.push({ file: name, line: 0, message: `step "${step.id}" has no text for "${id}"` });

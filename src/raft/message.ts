@@ -98,7 +98,7 @@ const noEntries: readonly Entry[] = [];
 
 /** Creates a message with zero values for the omitted fields. */
 export function message(type: MessageType, to: MemberId, parts: Partial<RaftMessage> = {}): RaftMessage {
-  return {
+  const built: { -readonly [K in keyof RaftMessage]: RaftMessage[K] } = {
     type,
     from: parts.from ?? '',
     to,
@@ -109,9 +109,10 @@ export function message(type: MessageType, to: MemberId, parts: Partial<RaftMess
     commit: parts.commit ?? 0,
     reject: parts.reject ?? false,
     rejectHint: parts.rejectHint ?? 0,
-    ...(parts.snapshot === undefined ? {} : { snapshot: parts.snapshot }),
-    ...(parts.context === undefined ? {} : { context: parts.context }),
   };
+  if (parts.snapshot !== undefined) built.snapshot = parts.snapshot;
+  if (parts.context !== undefined) built.context = parts.context;
+  return built;
 }
 
 /** Copies a message with `from` and `term` set. Copying field by field keeps one object shape, which is faster in V8. */

@@ -67,10 +67,13 @@ export interface EventDescription {
 }
 
 /** The common kinds. A resource's name is the plural of its kind; describe-event.test.ts checks that against the API. */
-const kinds = `Pod Node Service Endpoints EndpointSlice Deployment ReplicaSet StatefulSet DaemonSet Job CronJob Namespace ConfigMap Secret ServiceAccount Lease Event PersistentVolumeClaim PersistentVolume StorageClass
-  Ingress IngressClass NetworkPolicy IPAddress ServiceCIDR Role RoleBinding ClusterRole ClusterRoleBinding PodDisruptionBudget HorizontalPodAutoscaler ControllerRevision ReplicationController PodTemplate LimitRange
-  ResourceQuota PriorityClass RuntimeClass CustomResourceDefinition APIService CertificateSigningRequest FlowSchema PriorityLevelConfiguration ValidatingAdmissionPolicy ValidatingAdmissionPolicyBinding
-  MutatingAdmissionPolicy MutatingAdmissionPolicyBinding ValidatingWebhookConfiguration MutatingWebhookConfiguration CSIDriver CSINode CSIStorageCapacity VolumeAttachment VolumeAttributesClass DeviceClass
+const kinds = `Pod Node Service Endpoints EndpointSlice Deployment ReplicaSet StatefulSet DaemonSet Job CronJob Namespace ConfigMap
+  Secret ServiceAccount Lease Event PersistentVolumeClaim PersistentVolume StorageClass Ingress IngressClass NetworkPolicy
+  IPAddress ServiceCIDR Role RoleBinding ClusterRole ClusterRoleBinding PodDisruptionBudget HorizontalPodAutoscaler
+  ControllerRevision ReplicationController PodTemplate LimitRange ResourceQuota PriorityClass RuntimeClass
+  CustomResourceDefinition APIService CertificateSigningRequest FlowSchema PriorityLevelConfiguration ValidatingAdmissionPolicy
+  ValidatingAdmissionPolicyBinding MutatingAdmissionPolicy MutatingAdmissionPolicyBinding ValidatingWebhookConfiguration
+  MutatingWebhookConfiguration CSIDriver CSINode CSIStorageCapacity VolumeAttachment VolumeAttributesClass DeviceClass
   ResourceClaim ResourceClaimTemplate ResourceSlice`;
 
 function pluralOf(kind: string): string {

@@ -88,7 +88,7 @@ describe('kubectl edit', () => {
     expect(said(driver)).toBe('Edit cancelled, saved file was empty.\n');
   });
 
-  it('leaves what others changed meanwhile, and saves the text elsewhere when the object is gone or has a newer version than is asked for', () => {
+  it('keeps concurrent changes, and saves the text to a file if the object was deleted or the version conflicts', () => {
     const meanwhile = (driver: Driver, line: string): void => {
       expect(driver.command({ do: 'run', machine: 'minikube', line: `${line} --kubeconfig=/etc/kubernetes/admin.conf` })).toMatchObject({
         kind: 'accepted',

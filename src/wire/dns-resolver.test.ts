@@ -3,7 +3,8 @@ import { computeCandidates, findInHosts, parseResolvConf, reverseName } from './
 
 describe('the stub resolver', () => {
   const config = parseResolvConf(
-    '# made by kubelet\nsearch default.svc.cluster.local svc.cluster.local cluster.local\nnameserver 10.96.0.10\noptions ndots:5 timeout:2\n',
+    '# made by kubelet\nsearch default.svc.cluster.local svc.cluster.local cluster.local\n' +
+      'nameserver 10.96.0.10\noptions ndots:5 timeout:2\n',
   );
   it('reads resolv.conf', () => {
     expect(config).toEqual({

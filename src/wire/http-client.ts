@@ -1,4 +1,5 @@
 // Sends HTTP requests: many at once over one connection per target, dialled on first use and again after it was lost.
+import { definedFields } from '../api/meta/defined-fields.ts';
 import { NetworkError } from '../kernel/network/network-error.ts';
 import type { Connection, DialOptions, TrafficClass, Host, Mailbox } from '../kernel/host.ts';
 import type { Task, TaskHandle, Wait, Waiter } from '../kernel/task.ts';
@@ -248,8 +249,7 @@ export class HttpClient {
     const family = this.options.family;
     const connection = yield* host.network.dial(address, {
       timeoutMs: dialTimeoutMs,
-      ...(family === undefined ? {} : { family }),
-      ...(this.options.keepAlive === undefined ? {} : { keepAlive: this.options.keepAlive }),
+      ...definedFields({ family, keepAlive: this.options.keepAlive }),
     });
     if (this.options.tls !== undefined) {
       let done = false;

@@ -34,7 +34,7 @@ export function formatBody(body: unknown): string {
 }
 
 /** The response of Go's server to invalid HTTP, sent before it closes the connection. */
-export function formatBadRequest(problem = ''): string {
+function formatBadRequest(problem = ''): string {
   const text = `400 Bad Request${problem === '' ? '' : `: ${problem}`}`;
   return `HTTP/1.1 ${text}\r\nContent-Type: text/plain; charset=utf-8\r\nConnection: close\r\n\r\n${text}`;
 }
@@ -48,7 +48,7 @@ export type ParsedText =
 const methods = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'HEAD', 'OPTIONS'] as const;
 
 /** Parses the first request in `text`. An invalid request line fails at once, without waiting for more. */
-export function parseRequestText(text: string): ParsedText {
+function parseRequestText(text: string): ParsedText {
   const lineEnd = text.indexOf('\n');
   if (lineEnd < 0) return { kind: 'incomplete' };
   const line = /^([A-Z]+) (\S+) HTTP\/1\.([01])\r?$/.exec(text.slice(0, lineEnd));

@@ -13,7 +13,8 @@ describe('the text format of Prometheus', () => {
       family('gauge', 'absent', 'Nothing.', []),
     ]);
     expect(text).toBe(
-      '# HELP requests_total By code.\n# TYPE requests_total counter\nrequests_total{code="200",method="GET"} 2\nrequests_total{code="500",method="GET"} 1\n# HELP zoo_size Animals.\n# TYPE zoo_size gauge\nzoo_size 3\n',
+      '# HELP requests_total By code.\n# TYPE requests_total counter\nrequests_total{code="200",method="GET"} 2\n' +
+        'requests_total{code="500",method="GET"} 1\n# HELP zoo_size Animals.\n# TYPE zoo_size gauge\nzoo_size 3\n',
     );
   });
 

@@ -44,7 +44,8 @@ function renderIptables(rules: readonly NatService[]): string {
     nat.push(`-A KUBE-SERVICES ${match} -j ${rule.masquerade === true ? chain.replace('KUBE-SVC', 'KUBE-EXT') : chain}`);
     if (rule.masquerade === true)
       nat.push(
-        `-A ${chain.replace('KUBE-SVC', 'KUBE-EXT')} -m comment --comment "masquerade traffic for ${rule.name} external destinations" -j KUBE-MARK-MASQ`,
+        `-A ${chain.replace('KUBE-SVC', 'KUBE-EXT')} -m comment --comment ` +
+          `"masquerade traffic for ${rule.name} external destinations" -j KUBE-MARK-MASQ`,
         `-A ${chain.replace('KUBE-SVC', 'KUBE-EXT')} -j ${chain}`,
       );
     if (done.has(chain)) continue;
@@ -56,7 +57,8 @@ function renderIptables(rules: readonly NatService[]): string {
       nat.push(`-A ${chain} -m comment --comment "${rule.name} -> ${backend}"${chance} -j ${endpoint}`);
       const sticky = rule.affinitySeconds === undefined ? '' : ` -m recent --set --name ${endpoint} --mask 255.255.255.255 --rsource`;
       nat.push(
-        `-A ${endpoint} -p ${rule.transport} -m comment --comment "${rule.name}"${sticky} -m ${rule.transport} -j DNAT --to-destination ${backend}`,
+        `-A ${endpoint} -p ${rule.transport} -m comment --comment ` +
+          `"${rule.name}"${sticky} -m ${rule.transport} -j DNAT --to-destination ${backend}`,
       );
     });
   }
@@ -104,7 +106,8 @@ function renderUserspace(rules: readonly NatService[]): string {
   const ruleLines = rules
     .map(
       (rule) =>
-        `-A KUBE-PORTALS-CONTAINER -d ${rule.address} -p ${rule.transport} -m comment --comment "${rule.name}" -j REDIRECT (kube-proxy -> ${rule.backends.join(' | ') || 'nobody'}, round robin)`,
+        `-A KUBE-PORTALS-CONTAINER -d ${rule.address} -p ${rule.transport} -m comment --comment ` +
+        `"${rule.name}" -j REDIRECT (kube-proxy -> ${rule.backends.join(' | ') || 'nobody'}, round robin)`,
     )
     .join('\n');
   return `${ruleLines}\n`;

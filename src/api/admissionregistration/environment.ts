@@ -3,6 +3,7 @@ import { Environment, type Compiled, type Program } from '../cel/environment.ts'
 import type { Library } from '../cel/function.ts';
 import { authorizerLibrary, authorizerType, resourceCheckType } from '../cel/library/authz.ts';
 import { bool, dyn, listOf, mapOf, objectOf, string, type CelType } from '../cel/types.ts';
+import { definedFields } from '../meta/defined-fields.ts';
 import type { PolicySpec } from './types.ts';
 
 const record = (name: string, fields: Readonly<Record<string, CelType>>): CelType =>
@@ -74,9 +75,11 @@ export function environmentOf({
       oldObject: objectType,
       request: requestType,
       namespaceObject: namespaceType,
-      ...(hasParams ? { params: paramsType } : {}),
+      ...definedFields({ params: hasParams ? paramsType : undefined }),
       ...(hasAuthorizer ? { authorizer: authorizerType, 'authorizer.requestResource': resourceCheckType } : {}),
-      ...(variables === undefined ? {} : { variables: objectOf('kubernetes.variables', (name) => variables.get(name)) }),
+      ...definedFields({
+        variables: variables === undefined ? undefined : objectOf('kubernetes.variables', (name) => variables.get(name)),
+      }),
     },
     libraries: [authorizerLibrary, ...libraries],
     ...(objects === undefined ? {} : { objects }),

@@ -9,6 +9,7 @@ import type {
 } from '../generated/apiextensions-v1.ts';
 import { column } from '../kind.ts';
 import { decodeObject, type Decoded } from '../meta/decode.ts';
+import { definedFields } from '../meta/defined-fields.ts';
 import { sameJson } from '../meta/equality.ts';
 import type { ApiObject, Json } from '../meta/object.ts';
 import { translateTimestampSince } from '../meta/time.ts';
@@ -85,7 +86,7 @@ function customKind(
     categories: names.categories ?? [],
     namespaced,
     verbs: customVerbs,
-    subresources: [...(hasStatus ? ['status'] : []), ...(scale === undefined ? [] : ['scale'])],
+    subresources: [hasStatus && 'status', scale !== undefined && 'scale'].filter((name) => name !== false),
     storagePrefix: `${group}/${names.plural}`,
     definition: customDefinitionName(group, version.name, kind),
     nameRule: 'subdomain',
@@ -102,15 +103,15 @@ function customKind(
       const before = old.metadata.generation ?? 0;
       return withGeneration(next, sameContent(next, old, hasStatus) ? before : before + 1);
     },
-    ...(hasStatus ? { prepareForStatusUpdate: (object: ApiObject, old: ApiObject) => statusOf(object, old) } : {}),
+    ...definedFields({ prepareForStatusUpdate: hasStatus ? (object: ApiObject, old: ApiObject) => statusOf(object, old) : undefined }),
     columns: [column('Name', 'string', 0, 'name'), ...printed.map(columnOf)],
     row: (object, nowMs) => [object.metadata.name, ...printed.map((each) => cell(object, each, nowMs))],
-    ...(selectable.length === 0
-      ? {}
-      : {
-          selectableFields: (object: ApiObject) =>
-            Object.fromEntries(selectable.map(([name, path]) => [name, textOf(valueAt(asJson(object), path))])),
-        }),
+    ...definedFields({
+      selectableFields:
+        selectable.length === 0
+          ? undefined
+          : (object: ApiObject) => Object.fromEntries(selectable.map(([name, path]) => [name, textOf(valueAt(asJson(object), path))])),
+    }),
     custom: {
       decode: (value) => decodeCustom(value, root),
       fromStored: servedForm(root, groupVersion),
@@ -118,8 +119,10 @@ function customKind(
       patchSchema: customPatchSchema(root),
       listKind: names.listKind ?? `${kind}List`,
       openApi: (dialect) => customOpenApi(version.schema?.openAPIV3Schema, { group, version: version.name, kind }, dialect),
-      ...(scale === undefined ? {} : { scale }),
-      ...(version.deprecated === true ? { deprecation: version.deprecationWarning ?? `${groupVersion} ${kind} is deprecated` } : {}),
+      ...definedFields({
+        scale,
+        deprecation: version.deprecated === true ? (version.deprecationWarning ?? `${groupVersion} ${kind} is deprecated`) : undefined,
+      }),
     },
   };
 }
@@ -210,7 +213,8 @@ function adviseFinalizers({ metadata }: ApiObject, old: ApiObject | undefined, w
     if (known.includes(name) || name.includes('/')) continue;
     const pathHint = name.includes('.') ? 'including a path (/) ' : '';
     warn(
-      `metadata.finalizers: ${JSON.stringify(name)}: prefer a domain-qualified finalizer name ${pathHint}to avoid accidental conflicts with other finalizer writers`,
+      `metadata.finalizers: ${JSON.stringify(name)}: ` +
+        `prefer a domain-qualified finalizer name ${pathHint}to avoid accidental conflicts with other finalizer writers`,
     );
   }
 }

@@ -1,6 +1,7 @@
 // A custom resource's schema as OpenAPI publishes it: with apiVersion, kind and metadata, and in version 2 without the features that it
 // lacks.
 import type { JSONSchemaProps } from '../generated/apiextensions-v1.ts';
+import { definedFields } from '../meta/defined-fields.ts';
 
 type Node = Readonly<Record<string, unknown>>;
 
@@ -14,7 +15,8 @@ const metaName = 'io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta';
 // The opening words match the real descriptions, because the conformance suite looks for them in `kubectl explain`.
 const texts = {
   apiVersion:
-    'APIVersion defines which schema this object has. Servers turn known schemas into their newest form, and refuse those that they do not know.',
+    'APIVersion defines which schema this object has. ' +
+    'Servers turn known schemas into their newest form, and refuse those that they do not know.',
   kind: 'Kind of resource that this object is. Servers know it from the path that the object is sent to. It cannot be updated.',
   metadata: "Standard object's metadata: name, labels and whatever else every object has.",
 };
@@ -25,8 +27,7 @@ export function customOpenApi(schema: JSONSchemaProps | undefined, identity: Ide
   if (schema === undefined || (schema['x-kubernetes-preserve-unknown-fields'] === true && dialect === 'v2'))
     return {
       type: 'object',
-      ...(schema?.description === undefined ? {} : { description: schema.description }),
-      ...(schema === undefined ? { 'x-kubernetes-preserve-unknown-fields': true } : {}),
+      ...definedFields({ description: schema?.description, 'x-kubernetes-preserve-unknown-fields': schema === undefined || undefined }),
       ...gvk,
     };
   const shown = publish(schema, dialect) as { readonly properties?: Node };
@@ -67,10 +68,13 @@ function publish(schema: JSONSchemaProps, dialect: 'v2' | 'v3'): Node {
   }
   return {
     ...rest,
-    ...(properties === undefined
-      ? {}
-      : { properties: Object.fromEntries(Object.entries(properties).map(([name, each]) => [name, publish(each, dialect)])) }),
-    ...(items === undefined ? {} : { items: publish(items as JSONSchemaProps, dialect) }),
+    ...definedFields({
+      properties:
+        properties === undefined
+          ? undefined
+          : Object.fromEntries(Object.entries(properties).map(([name, each]) => [name, publish(each, dialect)])),
+      items: items === undefined ? undefined : publish(items as JSONSchemaProps, dialect),
+    }),
     ...(additionalProperties === undefined || additionalProperties === false
       ? {}
       : { additionalProperties: additionalProperties === true ? true : publish(additionalProperties, dialect) }),

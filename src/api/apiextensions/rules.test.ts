@@ -47,7 +47,8 @@ describe('rules of the field', () => {
       [{ protocol: 'HTTP', tls: {} }],
     ],
     [
-      'self.all(l1, self.exists_one(l2, l1.port == l2.port && l1.protocol == l2.protocol && (has(l1.hostname) && has(l2.hostname) ? l1.hostname == l2.hostname : !has(l1.hostname) && !has(l2.hostname))))',
+      'self.all(l1, self.exists_one(l2, l1.port == l2.port && l1.protocol == l2.protocol && (has(l1.hostname) ' +
+        '&& has(l2.hostname) ? l1.hostname == l2.hostname : !has(l1.hostname) && !has(l2.hostname))))',
       listeners,
       [
         { port: 80, protocol: 'HTTP' },
@@ -65,7 +66,8 @@ describe('rules of the field', () => {
       { type: 'Exact', value: 'a' },
     ],
     [
-      '(self.type in [\'Exact\',\'PathPrefix\']) ? self.value.matches(r"""^(?:[-A-Za-z0-9/._~!$&\'()*+,;=:@]|[%][0-9a-fA-F]{2})+$""") : true',
+      "(self.type in ['Exact','PathPrefix']) ? " +
+        'self.value.matches(r"""^(?:[-A-Za-z0-9/._~!$&\'()*+,;=:@]|[%][0-9a-fA-F]{2})+$""") : true',
       path,
       { type: 'Exact', value: '/a%20b' },
       { type: 'Exact', value: '/a b' },
@@ -162,7 +164,8 @@ describe('rules of the field', () => {
     ['self.a', 'cel expression must evaluate to a bool'],
     [
       'self.n == "1"',
-      "compilation failed: ERROR: <input>:1:8: found no matching overload for '_==_' applied to '(int, string)'\n | self.n == \"1\"\n | .......^",
+      "compilation failed: ERROR: <input>:1:8: found no matching overload for '_==_' applied to '(int, string)'\n" +
+        ' | self.n == "1"\n | .......^',
     ],
     ['', 'rule is not specified'],
   ])('%s is refused', (rule, problem) => {

@@ -53,11 +53,7 @@ export class SchemaNode {
     this.anyOf = many(props.anyOf);
     this.oneOf = many(props.oneOf);
     this.not = props.not === undefined ? undefined : new SchemaNode(props.not);
-    const below = [
-      ...this.properties.values(),
-      ...(this.items === undefined ? [] : [this.items]),
-      ...(this.additional instanceof SchemaNode ? [this.additional] : []),
-    ];
+    const below = [...this.properties.values(), this.items, this.additional].filter((each) => each instanceof SchemaNode);
     this.hasDefaults = props.default !== undefined || below.some((each) => each.hasDefaults);
     this.hasRules = (props['x-kubernetes-validations'] ?? []).length > 0 || below.some((each) => each.hasRules);
     this.hasStructure = this.embedded || this.listType !== 'atomic' || below.some((each) => each.hasStructure);

@@ -1,4 +1,5 @@
 // A custom resource's schema, as patches and server-side apply ask for it: list maps by their keys, sets, atomic maps.
+import { omitEmpty } from '../meta/defined-fields.ts';
 import type { PatchSchema } from '../meta/patch/schema.ts';
 import { patchSchemaOf } from '../meta/patch/structure-schema.ts';
 import type { Json } from '../meta/object.ts';
@@ -65,7 +66,6 @@ function makeSchema(node: SchemaNode): PatchSchema {
     ...(isList
       ? { listType: node.listType }
       : { mapType: node.props['x-kubernetes-map-type'] === 'atomic' ? ('atomic' as const) : ('granular' as const) }),
-    ...(node.listKeys.length > 0 ? { listMapKeys: node.listKeys } : {}),
-    ...(Object.keys(defaults).length > 0 ? { keyDefaults: defaults } : {}),
+    ...omitEmpty({ listMapKeys: node.listKeys, keyDefaults: defaults }),
   };
 }

@@ -276,15 +276,8 @@ class Checker {
       if (condition !== undefined) {
         const type = this.check(condition);
         if (!isAssignable(this.bindings, type, types.bool)) {
-          // As the folds of cel-go say it: each macro is made of its own operator.
-          let operator = '_?_:_';
-          if (name === 'all') operator = '_&&_';
-          else if (name === 'exists') operator = '_||_';
-          const rest =
-            operator === '_?_:_'
-              ? `(${this.format(type)}, ${name === 'exists_one' ? 'int, int' : `${this.format(types.listOf(types.dyn))}, ${this.format(types.listOf(types.dyn))}`})`
-              : `(bool, ${this.format(type)})`;
-          this.report(condition.at, `found no matching overload for '${operator}' applied to '${rest}'`);
+          const [operator, operands] = macroOperator(name, this.format(type));
+          this.report(condition.at, `found no matching overload for '${operator}' applied to '(${operands})'`);
         }
       }
       switch (name) {
@@ -359,4 +352,12 @@ function collectParams(type: CelType, visit: (name: string) => void): void {
       return;
     default:
   }
+}
+
+/** The operator that cel-go expands a macro into, and its operand types. Errors name these instead of the macro. */
+function macroOperator(macro: string, conditionType: string): [operator: string, operands: string] {
+  if (macro === 'all') return ['_&&_', `bool, ${conditionType}`];
+  if (macro === 'exists') return ['_||_', `bool, ${conditionType}`];
+  const result = macro === 'exists_one' ? 'int' : 'list(dyn)';
+  return ['_?_:_', `${conditionType}, ${result}, ${result}`];
 }

@@ -10,9 +10,19 @@ import { diffHunks } from '../printing/diff-hunks.ts';
  */
 const structTexts: Readonly<Record<string, string>> = {
   PodSpec:
-    'Volumes[Volume InitContainers[Container Containers[Container EphemeralContainers[EphemeralContainer RestartPolicy:s TerminationGracePeriodSeconds:p ActiveDeadlineSeconds:p DNSPolicy/dnsPolicy:s NodeSelector:m ServiceAccountName:s AutomountServiceAccountToken:p NodeName:s SecurityContext*PodSecurityContext ImagePullSecrets[LocalObjectReference Hostname:s Subdomain:s SetHostnameAsFQDN:p Affinity*Affinity SchedulerName:s Tolerations[Toleration HostAliases[HostAlias PriorityClassName:s Priority:p PreemptionPolicy:p DNSConfig/dnsConfig*PodDNSConfig ReadinessGates[PodReadinessGate RuntimeClassName:p Overhead:m EnableServiceLinks:p TopologySpreadConstraints[TopologySpreadConstraint OS/os*PodOS SchedulingGates[PodSchedulingGate ResourceClaims[PodResourceClaim Resources*ResourceRequirements HostnameOverride:p',
+    'Volumes[Volume InitContainers[Container Containers[Container EphemeralContainers[EphemeralContainer RestartPolicy:s ' +
+    'TerminationGracePeriodSeconds:p ActiveDeadlineSeconds:p DNSPolicy/dnsPolicy:s NodeSelector:m ServiceAccountName:s ' +
+    'AutomountServiceAccountToken:p NodeName:s SecurityContext*PodSecurityContext ImagePullSecrets[LocalObjectReference ' +
+    'Hostname:s Subdomain:s SetHostnameAsFQDN:p Affinity*Affinity SchedulerName:s Tolerations[Toleration HostAliases[HostAlias ' +
+    'PriorityClassName:s Priority:p PreemptionPolicy:p DNSConfig/dnsConfig*PodDNSConfig ReadinessGates[PodReadinessGate ' +
+    'RuntimeClassName:p Overhead:m EnableServiceLinks:p TopologySpreadConstraints[TopologySpreadConstraint OS/os*PodOS ' +
+    'SchedulingGates[PodSchedulingGate ResourceClaims[PodResourceClaim Resources*ResourceRequirements HostnameOverride:p',
   Volume:
-    'Name:s HostPath*HostPath EmptyDir*EmptyDir GCEPersistentDisk/gcePersistentDisk*Any AWSElasticBlockStore/awsElasticBlockStore*Any GitRepo*Any Secret*SecretVolume NFS/nfs*NFS ISCSI/iscsi*Any Glusterfs*Any PersistentVolumeClaim*Claim RBD/rbd*Any Quobyte*Any FlexVolume*Any Cinder*Any CephFS/cephfs*Any Flocker*Any DownwardAPI*DownwardVolume FC/fc*Any AzureFile*Any ConfigMap*ConfigMapVolume VsphereVolume*Any AzureDisk*Any PhotonPersistentDisk*Any Projected*Projected PortworxVolume*Any ScaleIO*Any StorageOS/storageos*Any CSI/csi*CSI Ephemeral*Any Image*ImageVolume',
+    'Name:s HostPath*HostPath EmptyDir*EmptyDir GCEPersistentDisk/gcePersistentDisk*Any AWSElasticBlockStore/awsElasticBlockStore*Any ' +
+    'GitRepo*Any Secret*SecretVolume NFS/nfs*NFS ISCSI/iscsi*Any Glusterfs*Any PersistentVolumeClaim*Claim RBD/rbd*Any ' +
+    'Quobyte*Any FlexVolume*Any Cinder*Any CephFS/cephfs*Any Flocker*Any DownwardAPI*DownwardVolume FC/fc*Any ' +
+    'AzureFile*Any ConfigMap*ConfigMapVolume VsphereVolume*Any AzureDisk*Any PhotonPersistentDisk*Any Projected*Projected ' +
+    'PortworxVolume*Any ScaleIO*Any StorageOS/storageos*Any CSI/csi*CSI Ephemeral*Any Image*ImageVolume',
   HostPath: 'Path:s Type:p',
   EmptyDir: 'Medium:s SizeLimit:p',
   SecretVolume: 'SecretName:s Items[KeyToPath DefaultMode:p Optional:p',
@@ -24,7 +34,8 @@ const structTexts: Readonly<Record<string, string>> = {
   DownwardVolume: 'Items[DownwardItem DefaultMode:p',
   Projected: 'Sources[Projection DefaultMode:p',
   Projection:
-    'Secret*SecretProjection DownwardAPI*DownwardProjection ConfigMap*ConfigMapProjection ServiceAccountToken*TokenProjection ClusterTrustBundle*Any PodCertificate*Any',
+    'Secret*SecretProjection DownwardAPI*DownwardProjection ConfigMap*ConfigMapProjection ' +
+    'ServiceAccountToken*TokenProjection ClusterTrustBundle*Any PodCertificate*Any',
   SecretProjection: 'Name:s Items[KeyToPath Optional:p',
   ConfigMapProjection: 'Name:s Items[KeyToPath Optional:p',
   DownwardProjection: 'Items[DownwardItem',
@@ -34,9 +45,15 @@ const structTexts: Readonly<Record<string, string>> = {
   FieldRef: 'APIVersion/apiVersion:s FieldPath:s',
   ResourceFieldRef: 'ContainerName:s Resource:s Divisor:s',
   Container:
-    'Name:s Image:s Command:l Args:l WorkingDir:s Ports[Port EnvFrom[EnvFrom Env[Env Resources=ResourceRequirements ResizePolicy[ResizePolicy RestartPolicy:p RestartPolicyRules[Any VolumeMounts[VolumeMount VolumeDevices[VolumeDevice LivenessProbe*Probe ReadinessProbe*Probe StartupProbe*Probe Lifecycle*Lifecycle TerminationMessagePath:s TerminationMessagePolicy:s ImagePullPolicy:s SecurityContext*SecurityContext Stdin:b StdinOnce:b TTY/tty:b',
+    'Name:s Image:s Command:l Args:l WorkingDir:s Ports[Port EnvFrom[EnvFrom Env[Env Resources=ResourceRequirements ' +
+    'ResizePolicy[ResizePolicy RestartPolicy:p RestartPolicyRules[Any VolumeMounts[VolumeMount VolumeDevices[VolumeDevice ' +
+    'LivenessProbe*Probe ReadinessProbe*Probe StartupProbe*Probe Lifecycle*Lifecycle TerminationMessagePath:s ' +
+    'TerminationMessagePolicy:s ImagePullPolicy:s SecurityContext*SecurityContext Stdin:b StdinOnce:b TTY/tty:b',
   EphemeralContainer:
-    'Name:s Image:s Command:l Args:l WorkingDir:s Ports[Port EnvFrom[EnvFrom Env[Env Resources=ResourceRequirements ResizePolicy[ResizePolicy RestartPolicy:p RestartPolicyRules[Any VolumeMounts[VolumeMount VolumeDevices[VolumeDevice LivenessProbe*Probe ReadinessProbe*Probe StartupProbe*Probe Lifecycle*Lifecycle TerminationMessagePath:s TerminationMessagePolicy:s ImagePullPolicy:s SecurityContext*SecurityContext Stdin:b StdinOnce:b TTY/tty:b TargetContainerName:s',
+    'Name:s Image:s Command:l Args:l WorkingDir:s Ports[Port EnvFrom[EnvFrom Env[Env Resources=ResourceRequirements ' +
+    'ResizePolicy[ResizePolicy RestartPolicy:p RestartPolicyRules[Any VolumeMounts[VolumeMount VolumeDevices[VolumeDevice ' +
+    'LivenessProbe*Probe ReadinessProbe*Probe StartupProbe*Probe Lifecycle*Lifecycle TerminationMessagePath:s ' +
+    'TerminationMessagePolicy:s ImagePullPolicy:s SecurityContext*SecurityContext Stdin:b StdinOnce:b TTY/tty:b TargetContainerName:s',
   Port: 'Name:s HostPort:n ContainerPort:n Protocol:s HostIP/hostIP:s',
   EnvFrom: 'Prefix:s ConfigMapRef*NameRef SecretRef*NameRef',
   NameRef: 'Name:s Optional:p',
@@ -48,7 +65,8 @@ const structTexts: Readonly<Record<string, string>> = {
   VolumeMount: 'Name:s ReadOnly:b RecursiveReadOnly:p MountPath:s SubPath:s MountPropagation:p SubPathExpr:s',
   VolumeDevice: 'Name:s DevicePath:s',
   Probe:
-    'Exec*Exec HTTPGet/httpGet*HTTPGet TCPSocket/tcpSocket*TCPSocket GRPC/grpc*GRPC InitialDelaySeconds:n TimeoutSeconds:n PeriodSeconds:n SuccessThreshold:n FailureThreshold:n TerminationGracePeriodSeconds:p',
+    'Exec*Exec HTTPGet/httpGet*HTTPGet TCPSocket/tcpSocket*TCPSocket GRPC/grpc*GRPC InitialDelaySeconds:n ' +
+    'TimeoutSeconds:n PeriodSeconds:n SuccessThreshold:n FailureThreshold:n TerminationGracePeriodSeconds:p',
   Exec: 'Command:l',
   HTTPGet: 'Path:s Port:p Host:s Scheme:s HTTPHeaders/httpHeaders[Header',
   Header: 'Name:s Value:s',
@@ -58,11 +76,15 @@ const structTexts: Readonly<Record<string, string>> = {
   Handler: 'Exec*Exec HTTPGet/httpGet*HTTPGet TCPSocket/tcpSocket*TCPSocket Sleep*Sleep',
   Sleep: 'Seconds:n',
   SecurityContext:
-    'Capabilities*Capabilities Privileged:p SELinuxOptions/seLinuxOptions*Any WindowsOptions*Any RunAsUser:p RunAsGroup:p RunAsNonRoot:p ReadOnlyRootFilesystem:p AllowPrivilegeEscalation:p ProcMount:p SeccompProfile*Profile AppArmorProfile*Profile',
+    'Capabilities*Capabilities Privileged:p SELinuxOptions/seLinuxOptions*Any WindowsOptions*Any RunAsUser:p RunAsGroup:p ' +
+    'RunAsNonRoot:p ReadOnlyRootFilesystem:p AllowPrivilegeEscalation:p ProcMount:p SeccompProfile*Profile AppArmorProfile*Profile',
   Capabilities: 'Add:l Drop:l',
   Profile: 'Type:s LocalhostProfile:p',
   PodSecurityContext:
-    'HostNetwork:h HostPID/hostPID:h HostIPC/hostIPC:h ShareProcessNamespace:h HostUsers:h SELinuxOptions/seLinuxOptions*Any WindowsOptions*Any RunAsUser:p RunAsGroup:p RunAsNonRoot:p SupplementalGroups:l SupplementalGroupsPolicy:p FSGroup/fsGroup:p FSGroupChangePolicy/fsGroupChangePolicy:p Sysctls[Sysctl SeccompProfile*Profile AppArmorProfile*Profile SELinuxChangePolicy/seLinuxChangePolicy:p',
+    'HostNetwork:h HostPID/hostPID:h HostIPC/hostIPC:h ShareProcessNamespace:h HostUsers:h ' +
+    'SELinuxOptions/seLinuxOptions*Any WindowsOptions*Any RunAsUser:p RunAsGroup:p RunAsNonRoot:p ' +
+    'SupplementalGroups:l SupplementalGroupsPolicy:p FSGroup/fsGroup:p FSGroupChangePolicy/fsGroupChangePolicy:p ' +
+    'Sysctls[Sysctl SeccompProfile*Profile AppArmorProfile*Profile SELinuxChangePolicy/seLinuxChangePolicy:p',
   Sysctl: 'Name:s Value:s',
   LocalObjectReference: 'Name:s',
   Affinity: 'NodeAffinity*Any PodAffinity*Any PodAntiAffinity*Any',
@@ -72,13 +94,15 @@ const structTexts: Readonly<Record<string, string>> = {
   DnsOption: 'Name:s Value:p',
   PodReadinessGate: 'ConditionType:s',
   TopologySpreadConstraint:
-    'MaxSkew:n TopologyKey:s WhenUnsatisfiable:s LabelSelector*LabelSelector MinDomains:p NodeAffinityPolicy:p NodeTaintsPolicy:p MatchLabelKeys:l',
+    'MaxSkew:n TopologyKey:s WhenUnsatisfiable:s LabelSelector*LabelSelector ' +
+    'MinDomains:p NodeAffinityPolicy:p NodeTaintsPolicy:p MatchLabelKeys:l',
   LabelSelector: 'MatchLabels/matchLabels:q MatchExpressions/matchExpressions:o',
   PodOS: 'Name:s',
   PodSchedulingGate: 'Name:s',
   PodResourceClaim: 'Name:s ResourceClaimName:p ResourceClaimTemplateName:p',
   PersistentVolumeClaimSpec:
-    'AccessModes:l Selector*LabelSelector Resources=VolumeResources VolumeName:s StorageClassName:p VolumeMode:p DataSource*TypedReference DataSourceRef*TypedReference VolumeAttributesClassName:p',
+    'AccessModes:l Selector*LabelSelector Resources=VolumeResources VolumeName:s StorageClassName:p ' +
+    'VolumeMode:p DataSource*TypedReference DataSourceRef*TypedReference VolumeAttributesClassName:p',
   VolumeResources: 'Limits:m Requests:m',
   TypedReference: 'APIGroup/apiGroup:p Kind:s Name:s Namespace:p',
 };

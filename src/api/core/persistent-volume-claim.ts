@@ -1,6 +1,7 @@
 // PersistentVolumeClaim: a request for a volume.
 import type { PersistentVolumeClaim, PersistentVolumeClaimSpec } from '../generated/core-v1.ts';
 import { columns, declareKind, fill } from '../kind.ts';
+import { definedFields } from '../meta/defined-fields.ts';
 import { sameJson } from '../meta/equality.ts';
 import { isDns1123Subdomain } from '../meta/names.ts';
 import { compareQuantity, quantityOf } from '../meta/quantity.ts';
@@ -81,17 +82,23 @@ function validateClaimUpdate(next: PersistentVolumeClaim, old: PersistentVolumeC
   const had = before.resources?.requests?.['storage'];
   const compared: PersistentVolumeClaimSpec = {
     ...spec,
-    ...(isBound && size !== undefined && had !== undefined
-      ? { resources: { ...spec.resources, requests: { ...spec.resources?.requests, storage: had } } }
-      : {}),
-    ...(isBound && spec.volumeAttributesClassName !== undefined && before.volumeAttributesClassName !== undefined
-      ? { volumeAttributesClassName: before.volumeAttributesClassName }
-      : {}),
+    ...definedFields({
+      resources:
+        isBound && size !== undefined && had !== undefined
+          ? { ...spec.resources, requests: { ...spec.resources?.requests, storage: had } }
+          : undefined,
+      volumeAttributesClassName:
+        isBound && spec.volumeAttributesClassName !== undefined && before.volumeAttributesClassName !== undefined
+          ? before.volumeAttributesClassName
+          : undefined,
+    }),
   };
   const taken = {
     ...before,
-    ...(before.volumeName ? {} : { volumeName: spec.volumeName }),
-    ...(before.storageClassName === undefined ? { storageClassName: spec.storageClassName } : {}),
+    ...definedFields({
+      volumeName: before.volumeName ? undefined : spec.volumeName,
+      storageClassName: before.storageClassName === undefined ? spec.storageClassName : undefined,
+    }),
   };
   if (!sameJson(compared, taken)) {
     const specDiff = goDiff('PersistentVolumeClaimSpec', taken, compared);

@@ -12,10 +12,10 @@ import { validateNodeSelector } from './placement-validation.ts';
 import { checkSources } from './volume-validation.ts';
 
 /** In the order in which the server looks at them. */
-const sources =
-  'hostPath gcePersistentDisk awsElasticBlockStore glusterfs flocker nfs rbd quobyte cephfs iscsi cinder fc flexVolume azureFile vsphereVolume photonPersistentDisk portworxVolume azureDisk scaleIO local storageos csi'.split(
-    ' ',
-  ) as readonly (keyof PersistentVolumeSpec)[];
+const sources = (
+  'hostPath gcePersistentDisk awsElasticBlockStore glusterfs flocker nfs rbd quobyte cephfs iscsi cinder fc ' +
+  'flexVolume azureFile vsphereVolume photonPersistentDisk portworxVolume azureDisk scaleIO local storageos csi'
+).split(' ') as readonly (keyof PersistentVolumeSpec)[];
 
 function validateVolume({ spec }: PersistentVolume): FieldErrors {
   const errors: FieldErrors = [];

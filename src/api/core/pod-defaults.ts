@@ -81,10 +81,11 @@ function defaultContainer<C extends Container | EphemeralContainer>(container: C
 }
 
 /** In the order in which the server looks at them. */
-const volumeSources =
-  'emptyDir hostPath gitRepo gcePersistentDisk awsElasticBlockStore secret nfs iscsi glusterfs flocker persistentVolumeClaim rbd cinder cephfs quobyte downwardAPI fc flexVolume configMap azureFile vsphereVolume photonPersistentDisk portworxVolume azureDisk storageos projected scaleIO csi ephemeral image'.split(
-    ' ',
-  ) as readonly (keyof Volume)[];
+const volumeSources = (
+  'emptyDir hostPath gitRepo gcePersistentDisk awsElasticBlockStore secret nfs iscsi glusterfs flocker ' +
+  'persistentVolumeClaim rbd cinder cephfs quobyte downwardAPI fc flexVolume configMap azureFile ' +
+  'vsphereVolume photonPersistentDisk portworxVolume azureDisk storageos projected scaleIO csi ephemeral image'
+).split(' ') as readonly (keyof Volume)[];
 
 export const volumeSourceNames: readonly (keyof Volume)[] = volumeSources;
 

@@ -184,7 +184,7 @@ function checkOwnUsers(errors: FieldErrors, spec: PodSpec, field: string): void 
 }
 
 /** `isPod`: not within a template. */
-export function validatePodSpec(errors: FieldErrors, spec: PodSpec, field: string, isPod = false): void {
+function validatePodSpec(errors: FieldErrors, spec: PodSpec, field: string, isPod = false): void {
   const pod: PodFacts = { volumes: validateVolumes(errors, spec.volumes, `${field}.volumes`), spec };
   validateContainers(errors, spec.containers ?? [], `${field}.containers`, pod);
   if (spec.initContainers !== undefined) validateInitContainers(errors, spec.initContainers, `${field}.initContainers`, pod);
@@ -219,7 +219,8 @@ export function validatePodSpec(errors: FieldErrors, spec: PodSpec, field: strin
 }
 
 const unsupportedOnWindows =
-  'appArmorProfile seLinuxOptions seccompProfile fsGroup fsGroupChangePolicy sysctls runAsUser runAsGroup supplementalGroups supplementalGroupsPolicy seLinuxChangePolicy capabilities readOnlyRootFilesystem privileged allowPrivilegeEscalation procMount';
+  'appArmorProfile seLinuxOptions seccompProfile fsGroup fsGroupChangePolicy sysctls runAsUser runAsGroup supplementalGroups ' +
+  'supplementalGroupsPolicy seLinuxChangePolicy capabilities readOnlyRootFilesystem privileged allowPrivilegeEscalation procMount';
 
 /** Rejects settings for another operating system, on the pod and its containers. */
 function validateOs(errors: FieldErrors, spec: PodSpec, field: string): void {

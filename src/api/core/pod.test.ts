@@ -51,14 +51,18 @@ describe('pod validation', () => {
       'a bad label',
       base({ containers: [{ name: 'a', image: 'x' }] }, { labels: { 'a b': 'c' } }),
       [
-        "metadata.labels: Invalid value: \"a b\": name part must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')",
+        'metadata.labels: Invalid value: "a b": name part must consist of alphanumeric characters, ' +
+          "'-', '_' or '.', and must start and end with an alphanumeric character (e.g. " +
+          "'MyName',  or 'my.name',  or '123-abc', regex used for validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')",
       ],
     ],
     [
       'a bad name',
       base({ containers: [{ name: 'a', image: 'x' }] }, { name: 'UPPER' }),
       [
-        "metadata.name: Invalid value: \"UPPER\": a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character (e.g. 'example.com', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')",
+        'metadata.name: Invalid value: "UPPER": a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, ' +
+          "'-' or '.', and must start and end with an alphanumeric character (e.g. " +
+          "'example.com', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')",
       ],
     ],
     ['a good one', base({ containers: [{ name: 'a', image: 'x' }] }), []],

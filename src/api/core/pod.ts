@@ -15,7 +15,9 @@ import { validateTolerations } from './placement-validation.ts';
 import { validatePod } from './pod-validation.ts';
 
 const mutableFields =
-  'pod updates may not change fields other than `spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` (only additions to existing tolerations),`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)';
+  'pod updates may not change fields other than `spec.containers[*].image`,`spec.initContainers[*].image`,' +
+  '`spec.activeDeadlineSeconds`,`spec.tolerations` (only additions to existing ' +
+  'tolerations),`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)';
 
 function withImages(containers: readonly Container[] | undefined, old: readonly Container[] | undefined): readonly Container[] | undefined {
   return containers?.map((container, index) => {

@@ -89,7 +89,7 @@ function checkHostPath(errors: FieldErrors, { path, type }: HostPathVolumeSource
   ]);
 }
 
-export function checkDriver(errors: FieldErrors, driver: string, field: string): void {
+function checkDriver(errors: FieldErrors, driver: string, field: string): void {
   if (driver.length > 63) errors.push(tooLong(field, 63));
   for (const problem of isDns1123Subdomain(driver.toLowerCase())) errors.push(invalid(field, driver, problem));
 }

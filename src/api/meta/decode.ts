@@ -107,9 +107,10 @@ function partBefore(end: string, object: Readonly<Record<string, unknown>>): Rec
 }
 /** Fields that Go writes even when they are unset. It never omits a struct, and a time is a struct. */
 const alwaysWrittenNames: ReadonlySet<string> = new Set(
-  `PodCondition.lastProbeTime PersistentVolumeClaimCondition.lastProbeTime TypedLocalObjectReference.apiGroup TypedObjectReference.apiGroup ResourceFieldSelector.divisor
-Event.eventTime Event.firstTimestamp Event.lastTimestamp Event.source Event.deprecatedFirstTimestamp Event.deprecatedLastTimestamp Event.deprecatedSource Event.regarding
-Node.status NodeStatus.daemonEndpoints NodeStatus.nodeInfo NodeDaemonEndpoints.kubeletEndpoint`.split(/\s/),
+  `PodCondition.lastProbeTime PersistentVolumeClaimCondition.lastProbeTime TypedLocalObjectReference.apiGroup
+  TypedObjectReference.apiGroup ResourceFieldSelector.divisor Event.eventTime Event.firstTimestamp Event.lastTimestamp
+  Event.source Event.deprecatedFirstTimestamp Event.deprecatedLastTimestamp Event.deprecatedSource Event.regarding Node.status
+  NodeStatus.daemonEndpoints NodeStatus.nodeInfo NodeDaemonEndpoints.kubeletEndpoint`.split(/\s+/),
 );
 const zeros: Readonly<Record<string, unknown>> = { string: '', int32: 0, int64: 0, boolean: false, 'int-or-string': 0, quantity: '0' };
 const alwaysWrittenCache = new Map<string, readonly Field[]>();
@@ -258,7 +259,8 @@ const schemasInside = new Set(['apiextensions.v1.JSONSchemaProps.items', 'apiext
 function readInteger(value: unknown, shape: Shape, place: Place | undefined, pass: Pass): unknown {
   if (typeof value !== 'number') {
     if (pass.error === undefined && place !== undefined) {
-      pass.error = `json: cannot unmarshal ${jsonKind(value)} into Go struct field ${place.struct}.${place.goPath} of type ${goTypeName(shape)}`;
+      pass.error =
+        `json: cannot unmarshal ${jsonKind(value)} into Go struct field ` + `${place.struct}.${place.goPath} of type ${goTypeName(shape)}`;
     }
     return dropped;
   }

@@ -38,9 +38,11 @@ function regexError(message: string, pattern: string, ...examples: readonly stri
 }
 
 const dns1123LabelMessage =
-  "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character";
+  "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', " +
+  'and must start and end with an alphanumeric character';
 const dns1123SubdomainMessage =
-  "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character";
+  'a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, ' +
+  "'-' or '.', and must start and end with an alphanumeric character";
 
 export function isDns1123Label(value: string): readonly string[] {
   const problems: string[] = [];
@@ -75,7 +77,8 @@ export function isDns1035Label(value: string): readonly string[] {
   if (!label1035Regexp.test(value)) {
     problems.push(
       regexError(
-        "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character",
+        "a DNS-1035 label must consist of lower case alphanumeric characters or '-', " +
+          'start with an alphabetic character, and end with an alphanumeric character',
         label1035,
         'my-name',
         'abc-123',
@@ -84,6 +87,14 @@ export function isDns1035Label(value: string): readonly string[] {
   }
   return problems;
 }
+
+const qualifiedNameRule = regexError(
+  "must consist of alphanumeric characters, '-', '_' or '.', " + 'and must start and end with an alphanumeric character',
+  qualified,
+  'MyName',
+  'my.name',
+  '123-abc',
+);
 
 /** A label key or annotation key: an optional DNS subdomain and a slash, then a name. */
 export function isQualifiedName(value: string): readonly string[] {
@@ -96,16 +107,12 @@ export function isQualifiedName(value: string): readonly string[] {
     if (prefix.length === 0) problems.push('prefix part must be non-empty');
     else for (const problem of isDns1123Subdomain(prefix, 'bytes')) problems.push(`prefix part ${problem}`);
   } else if (parts.length > 2) {
-    return [
-      `a valid label key ${regexError("must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character", qualified, 'MyName', 'my.name', '123-abc')} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`,
-    ];
+    return [`a valid label key ${qualifiedNameRule} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`];
   }
   if (name.length === 0) problems.push('name part must be non-empty');
   else if (name.length > 63) problems.push(`name part ${maxLengthError(63, 'bytes')}`);
   if (!qualifiedRegexp.test(name)) {
-    problems.push(
-      `name part ${regexError("must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character", qualified, 'MyName', 'my.name', '123-abc')}`,
-    );
+    problems.push(`name part ${qualifiedNameRule}`);
   }
   return problems;
 }
@@ -116,7 +123,8 @@ export function isValidLabelValue(value: string): readonly string[] {
   if (!labelValueRegexp.test(value)) {
     problems.push(
       regexError(
-        "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character",
+        'a valid label must be an empty string or consist of alphanumeric characters, ' +
+          "'-', '_' or '.', and must start and end with an alphanumeric character",
         labelValue,
         'MyValue',
         'my_value',
@@ -132,7 +140,8 @@ export function isEnvVarName(value: string): readonly string[] {
   if (!envVarNameRegexp.test(value)) {
     problems.push(
       regexError(
-        "a valid environment variable name must consist of alphabetic characters, digits, '_', '-', or '.', and must not start with a digit",
+        'a valid environment variable name must consist of alphabetic characters, ' +
+          "digits, '_', '-', or '.', and must not start with a digit",
         envVarName,
         'my.env-name',
         'MY_ENV.NAME',

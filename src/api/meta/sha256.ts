@@ -2,6 +2,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { encodeUtf8 } from './base64.ts';
+import { definedFields } from './defined-fields.ts';
 
 /** Lower-case hexadecimal digits of the digest of the text's UTF-8 bytes. */
 export const sha256Hex = (text: string): string => sha256HexOf(encodeUtf8(text));
@@ -27,11 +28,11 @@ export function generatedNameHash(object: {
       ? null
       : Object.fromEntries(Object.entries(map as Readonly<Record<string, unknown>>).sort(([a], [b]) => (a < b ? -1 : 1)));
   const text = JSON.stringify({
-    ...(object.binaryData === undefined ? {} : { binaryData: sorted(object.binaryData) }),
+    ...definedFields({ binaryData: object.binaryData === undefined ? undefined : sorted(object.binaryData) }),
     data: sorted(object.data),
     kind: object.kind,
     name: object.metadata.name,
-    ...(object.kind === 'Secret' ? { type: object.type ?? '' } : {}),
+    ...definedFields({ type: object.kind === 'Secret' ? (object.type ?? '') : undefined }),
   }).replace(/[<>&\u2028\u2029]/g, (c) => `\\u${c.charCodeAt(0).toString(16).padStart(4, '0')}`);
   return [...sha256Hex(text).slice(0, 10)].map((c) => letters[c] ?? c).join('');
 }

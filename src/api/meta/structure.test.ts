@@ -4,7 +4,7 @@ import { fieldFacts } from '../vendor/field-facts.ts';
 import { patchSchemaOf } from './patch/structure-schema.ts';
 import { applyStrategicPatch } from './patch/strategic.ts';
 import { enumOf, goTypeFacts } from './structure-facts.ts';
-import { definitionNames, definitionOf, fullDefinitionName, type Shape } from './structure.ts';
+import { definitionNames, definitionOf, fullDefinitionName, patchStrategiesOf, type Shape } from './structure.ts';
 
 interface Property {
   readonly type?: string;
@@ -89,11 +89,7 @@ describe.skipIf(!hasReference)('the structure against a real server’s definiti
         );
         if (known.merge === 'map') say('keys', property['x-kubernetes-list-map-keys'], known.keys);
         say('merge key', property['x-kubernetes-patch-merge-key'], known.patchKey === '' ? undefined : known.patchKey);
-        const strategy = [
-          ...(known.patchReplace ? ['replace'] : []),
-          ...(known.patchKey === undefined ? [] : ['merge']),
-          ...(known.retainKeys ? ['retainKeys'] : []),
-        ].join(',');
+        const strategy = patchStrategiesOf(known).join(',');
         say('strategy', property['x-kubernetes-patch-strategy'] ?? '', strategy);
         if (property['x-kubernetes-map-type'] !== undefined) say('map type', property['x-kubernetes-map-type'], known.merge);
         const values = property.enum ?? property.items?.enum ?? property.additionalProperties?.enum;

@@ -216,3 +216,12 @@ export function findKindDefinition(apiVersion: string, kind: string): Definition
   const name = byKind.get(`${apiVersion} ${kind}`);
   return name === undefined ? undefined : findDefinition(name);
 }
+
+/** The field's `patchStrategy` tags, in the order in which OpenAPI lists them. */
+export function patchStrategiesOf(field: Field): string[] {
+  const strategies: string[] = [];
+  if (field.patchReplace) strategies.push('replace');
+  if (field.patchKey !== undefined) strategies.push('merge');
+  if (field.retainKeys) strategies.push('retainKeys');
+  return strategies;
+}

@@ -51,7 +51,8 @@ describe('YAML as kubectl reads it', () => {
 
 describe('a text whose aliases stand for more than anybody can read', () => {
   const doubling = (levels: number) =>
-    `- &a0 {kind: ConfigMap}\n${Array.from({ length: levels }, (_, at) => `- &a${at + 1} {kind: List, items: [*a${at}, *a${at}]}\n`).join('')}`;
+    '- &a0 {kind: ConfigMap}\n' +
+    Array.from({ length: levels }, (_, at) => `- &a${at + 1} {kind: List, items: [*a${at}, *a${at}]}\n`).join('');
   /** Small when counted, and deeper than any stack: each line is as deep as a text may be, around the line before. */
   const deepening = Array.from({ length: 30 }, (_, at) => {
     const inner = at === 0 ? '1' : `*a${at - 1}`;
@@ -83,7 +84,8 @@ describe('YAML as kubectl prints it', () => {
     [{ text: '파드' }, 'text: 파드\n'],
     [
       { description: 'Used for system critical pods that must not be moved from their current node.', list: [`'${'word '.repeat(17)}end`] },
-      `description: Used for system critical pods that must not be moved from their current\n  node.\nlist:\n- '''${'word '.repeat(15)}word\n  word end'\n`,
+      'description: Used for system critical pods that must not be moved from their current\n' +
+        `  node.\nlist:\n- '''${'word '.repeat(15)}word\n  word end'\n`,
     ],
   ])('prints %j', (value, text) => {
     expect(printYaml(value)).toBe(text);

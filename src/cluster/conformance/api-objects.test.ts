@@ -287,7 +287,8 @@ describe('policies', () => {
           patchType: 'ApplyConfiguration',
           applyConfiguration: {
             expression:
-              '\n\tObject{\n\t\tmetadata: Object.metadata{\n\t\t\tannotations: {\n\t\t\t\t"mutated-by": "admission-policy"\n\t\t\t}\n\t\t}\n\t}',
+              '\n\tObject{\n\t\tmetadata: Object.metadata{\n\t\t\tannotations: {\n' +
+              '\t\t\t\t"mutated-by": "admission-policy"\n\t\t\t}\n\t\t}\n\t}',
           },
         },
       ],
@@ -529,10 +530,29 @@ describe('sig-cli', () => {
     bench.namespace('cli');
     const labels = { app: 'agnhost', role: 'primary' };
     k(
-      `create -f ${bench.file({ kind: 'ReplicationController', apiVersion: 'v1', metadata: { name: 'agnhost-primary', labels }, spec: { replicas: 1, selector: labels, template: { metadata: { labels }, spec: { containers: [{ name: 'agnhost-primary', image: agnhost, ports: [{ name: 'agnhost-server', containerPort: 6379 }] }] } } } })}`,
+      'create -f ' +
+        bench.file({
+          kind: 'ReplicationController',
+          apiVersion: 'v1',
+          metadata: { name: 'agnhost-primary', labels },
+          spec: {
+            replicas: 1,
+            selector: labels,
+            template: {
+              metadata: { labels },
+              spec: { containers: [{ name: 'agnhost-primary', image: agnhost, ports: [{ name: 'agnhost-server', containerPort: 6379 }] }] },
+            },
+          },
+        }),
     );
     k(
-      `create -f ${bench.file({ kind: 'Service', apiVersion: 'v1', metadata: { name: 'agnhost-primary', labels }, spec: { ports: [{ port: 6379, targetPort: 'agnhost-server' }], selector: labels } })}`,
+      'create -f ' +
+        bench.file({
+          kind: 'Service',
+          apiVersion: 'v1',
+          metadata: { name: 'agnhost-primary', labels },
+          spec: { ports: [{ port: 6379, targetPort: 'agnhost-server' }], selector: labels },
+        }),
     );
     k('wait pod -l app=agnhost --for=condition=Ready --timeout=60s');
     const pod = k('get pods -l app=agnhost -o name').trim();

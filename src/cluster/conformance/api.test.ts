@@ -55,7 +55,9 @@ const anything: Json = { type: 'object', 'x-kubernetes-preserve-unknown-fields':
 
 describe('FieldValidation', () => {
   const text = (meta: string, spec: string): string =>
-    `{"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"my-dep",${meta}"labels":{"app":"nginx"}},"spec":{${spec}"selector":{"matchLabels":{"app":"nginx"}},"template":{"metadata":{"labels":{"app":"nginx"}},"spec":{"containers":[{"name":"nginx","image":"nginx:latest"}]}}}}`;
+    `{"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"my-dep",${meta}"labels":{"app":"nginx"}},` +
+    `"spec":{${spec}"selector":{"matchLabels":{"app":"nginx"}},"template":{"metadata":{"labels":{"app":"nginx"}},` +
+    '"spec":{"containers":[{"name":"nginx","image":"nginx:latest"}]}}}}';
   it('finds unknown and duplicate fields of a typed object, and unknown metadata', () => {
     const path = '/apis/apps/v1/namespaces/default/deployments?fieldManager=m&fieldValidation=Strict';
     expect(refused('POST', path, text('', '"unknownField":"foo","replicas":2,"replicas":3,'))).toContain(
@@ -100,7 +102,8 @@ describe('FieldValidation', () => {
     },
   };
   const cr = (kind: string, lines: string, meta = '', root = ''): string =>
-    `\napiVersion: validation.example.com/v1\nkind: ${kind}\nmetadata:\n  name: mytest\n${meta}  finalizers:\n  - test-finalizer\n${root}spec:\n${lines}  cronSpec: "* * * * */5"\n  ports:\n  - name: x\n    containerPort: 80\n    protocol: TCP`;
+    `\napiVersion: validation.example.com/v1\nkind: ${kind}\nmetadata:\n  name: mytest\n${meta}  finalizers:\n  - test-finalizer\n` +
+    `${root}spec:\n${lines}  cronSpec: "* * * * */5"\n  ports:\n  - name: x\n    containerPort: 80\n    protocol: TCP`;
   it('of custom resources: applied as YAML, with and without schemas', () => {
     const apply = (path: string): string => `${path}/mytest?fieldManager=m&fieldValidation=Strict`;
     const strict = define('validation.example.com', 'stricts', { type: 'object', properties: { spec } });
@@ -133,7 +136,8 @@ describe('FieldValidation', () => {
         apply(keeping.path),
         cr(
           'Keeping',
-          '  foo: foo1\n  template:\n    apiversion: foo/v1\n    kind: Sub\n    metadata:\n        unknownSubMeta: unknown\n        name: subobject\n        namespace: default\n',
+          '  foo: foo1\n  template:\n    apiversion: foo/v1\n    kind: Sub\n    metadata:\n' +
+            '        unknownSubMeta: unknown\n        name: subobject\n        namespace: default\n',
           '  unknownMeta: unknown\n',
         ),
         yaml,
@@ -623,7 +627,8 @@ describe('Namespaces', () => {
           .map((each: Body) => each.type)
           .sort()
           .join()}`,
-      'Terminating NamespaceContentRemaining,NamespaceDeletionContentFailure,NamespaceDeletionDiscoveryFailure,NamespaceDeletionGroupVersionParsingFailure,NamespaceFinalizersRemaining',
+      'Terminating NamespaceContentRemaining,NamespaceDeletionContentFailure,NamespaceDeletionDiscoveryFailure,' +
+        'NamespaceDeletionGroupVersionParsingFailure,NamespaceFinalizersRemaining',
       60_000,
     );
     bench.sleep(45_000);

@@ -430,7 +430,9 @@ describe('objects', () => {
     make();
     bench.until(
       () =>
-        `${String(get('/api/v1/persistentvolumes/pv-pair').status['phase'])} ${String(get('/api/v1/namespaces/default/persistentvolumeclaims/pvc-pair').status['phase'])}`,
+        ['persistentvolumes/pv-pair', 'namespaces/default/persistentvolumeclaims/pvc-pair']
+          .map((path) => String(get(`/api/v1/${path}`).status['phase']))
+          .join(' '),
       'Bound Bound',
       30_000,
     );

@@ -330,7 +330,8 @@ for (const preset of ['default', 'conformance'] as const) {
 
     it('Container Runtime: containers that exit have the expected status, by restart policy', () => {
       const script =
-        "f=/restart-count/restartCount; count=$(echo 'hello' >> $f ; wc -l $f | awk {'print $1'}); if [ $count -eq 1 ]; then exit 1; fi; if [ $count -eq 2 ]; then CMD; fi; while true; do sleep 1; done";
+        "f=/restart-count/restartCount; count=$(echo 'hello' >> $f ; wc -l $f | awk {'print $1'}); " +
+        'if [ $count -eq 1 ]; then exit 1; fi; if [ $count -eq 2 ]; then CMD; fi; while true; do sleep 1; done';
       const volumes = [{ name: 'restart-count', emptyDir: { medium: 'Memory' } }];
       const container = (cmd: string): Json => ({
         ...shell(script.replace('CMD', cmd)),
@@ -389,7 +390,8 @@ for (const preset of ['default', 'conformance'] as const) {
       expect(
         bench.value(
           'pod init-loops',
-          '.status.phase} {.status.initContainerStatuses[1].state.waiting.reason} {.status.containerStatuses[0].state.waiting.reason} {.status.conditions[?(@.type=="Initialized")].status',
+          '.status.phase} {.status.initContainerStatuses[1].state.waiting.reason} ' +
+            '{.status.containerStatuses[0].state.waiting.reason} {.status.conditions[?(@.type=="Initialized")].status',
         ),
       ).toBe('Pending PodInitializing PodInitializing False');
       bench.kubectl('delete pod init-always init-loops --wait=false');
@@ -441,7 +443,14 @@ for (const preset of ['default', 'conformance'] as const) {
     it('Sysctls: invalid names are refused; an ephemeral container starts in a running pod and is seen in its logs', () => {
       const names = ['foo-', 'kernel.shmmax', 'safe-and-unsafe', 'bar..'];
       const refused = bench.kubectl(
-        `create -f ${bench.file(podOf('sysctls', { test: shell('true') }, { securityContext: { sysctls: names.map((name) => ({ name, value: '100000000' })) } }))}`,
+        'create -f ' +
+          bench.file(
+            podOf(
+              'sysctls',
+              { test: shell('true') },
+              { securityContext: { sysctls: names.map((name) => ({ name, value: '100000000' })) } },
+            ),
+          ),
       ).text;
       expect(refused).toContain('Invalid value: "foo-"');
       expect(refused).toContain('Invalid value: "bar.."');
@@ -546,7 +555,8 @@ for (const preset of ['default', 'conformance'] as const) {
       resize('resize-guaranteed', [{ name: 'c1', resources: resources(['150m', '150m'], ['100Mi', '100Mi']) }]);
       bench.until(
         () =>
-          `${cgroup('resize-guaranteed', 'c1')} ${bench.value('pod resize-guaranteed', '.status.conditions[*].type').includes('Resize') ? 'pending' : 'done'}`,
+          cgroup('resize-guaranteed', 'c1') +
+          (bench.value('pod resize-guaranteed', '.status.conditions[*].type').includes('Resize') ? ' pending' : ' done'),
         /^6, 15000 .* done$/,
       );
       // A memory limit is not lowered below the current usage.
@@ -560,7 +570,7 @@ for (const preset of ['default', 'conformance'] as const) {
       bench.kubectl('delete pod resize resize-guaranteed --wait=false');
     });
 
-    it('Pod InPlace Resize: requests and limits that were not there are added to five containers; read and replaced by its endpoint', () => {
+    it('Pod InPlace Resize: adds requests and limits to five containers; the resize subresource can be read and replaced', () => {
       const sleeps = shell('trap exit TERM; while true; do sleep 1; done');
       const five = [
         { requests: { cpu: '20m' } },

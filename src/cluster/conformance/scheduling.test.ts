@@ -293,7 +293,7 @@ describe('scheduling', () => {
     bench.until(() => String(bench.ask('POST', pods, large).status), '201', 35_000);
   });
 
-  it('NoExecuteTaintManager: a pod without toleration goes, later ones as long as they tolerate it; a taint that is taken back cancels that', () => {
+  it('NoExecuteTaintManager: evicts each pod when its toleration ends, unless the taint is removed first', () => {
     const node = nodes[0] as string;
     const taint = { key: 'kubernetes.io/e2e-evict-taint-key', value: 'evictTaintVal', effect: 'NoExecute' };
     const tolerate = (seconds: number): Json => ({

@@ -124,7 +124,10 @@ for (const [preset, kind] of [
       );
       expect(
         bench.kubectl(
-          `create -n hooked -f ${bench.file(podOf('bad', { 'webhook-disallow': { args: ['pause'] } }, {}, { labels: { 'webhook-e2e-test': 'webhook-disallow' } }))}`,
+          'create -n hooked -f ' +
+            bench.file(
+              podOf('bad', { 'webhook-disallow': { args: ['pause'] } }, {}, { labels: { 'webhook-e2e-test': 'webhook-disallow' } }),
+            ),
         ).text,
       ).toMatch(/denied the request: the pod contains unwanted label; the pod contains unwanted container name;/);
       expect(config('good', { 'mutation-start': 'yes' })).toContain('created');
@@ -140,7 +143,8 @@ for (const [preset, kind] of [
         "attaching to pod 'to-be-attached-pod' is not allowed",
       );
       bench.kubectl(
-        'patch validatingwebhookconfiguration deny --type=json -p [{"op":"replace","path":"/webhooks/1/rules/0/operations","value":["UPDATE"]}]',
+        'patch validatingwebhookconfiguration deny --type=json -p ' +
+          '[{"op":"replace","path":"/webhooks/1/rules/0/operations","value":["UPDATE"]}]',
       );
       bench.until(() => config('later', { 'webhook-e2e-test': 'webhook-disallow' }), /created|exists/, 20_000);
       for (const name of ['deny', 'attach']) forget('validating', name);
@@ -228,7 +232,7 @@ for (const [preset, kind] of [
       for (const name of ['slow', 'closed', 'all']) expect(forget('validating', name)).toContain('deleted');
     });
 
-    it('webhooks of every kind are listed and deleted together; one may skip what it does not want; objects are mutated in whatever version they are stored', () => {
+    it('lists and deletes webhook collections, skips unmatched requests, and mutates objects of any stored version', () => {
       const conditional = hook('all', '/add-label', ['configmaps'], {
         objectSelector: { matchExpressions: [{ key: 'skip-me', operator: 'NotIn', values: ['yes'] }] },
       });

@@ -1,5 +1,6 @@
 // The essence of sig-apps' conformance tests whose objects are watched and changed by hand while their controllers work on them.
 import { beforeAll, describe, expect, it } from 'vitest';
+import { definedFields } from '../../api/meta/defined-fields.ts';
 import { agnhost, busybox, ConformanceBench, type Json, type TestObject } from '../testing/conformance-bench.ts';
 
 const httpd = 'registry.k8s.io/e2e-test-images/httpd:2.4.38-4';
@@ -119,9 +120,8 @@ describe('workloads', () => {
       bench.done('POST', `${apps}/replicasets`, set('ReplicaSet', 'cleanup', { name: 'cleanup-pod', pod: 'httpd' }, { replicas: 1 }));
       bench.done('POST', `${apps}/replicasets`, set('ReplicaSet', 'rollover', { name: 'rollover-pod', pod: 'httpd' }, { replicas: 1 }));
       bench.until(() => `${running('name=cleanup-pod')} ${get(`${apps}/replicasets/rollover`).status['readyReplicas'] as number}`, '1 1');
-      const created = bench.watch(
-        `${core}/pods?watch=true&labelSelector=name=cleanup-pod&resourceVersion=${items(`${core}/pods`).length === 0 ? '' : (bench.ask('GET', `${core}/pods`).body as { readonly metadata: { readonly resourceVersion: string } }).metadata.resourceVersion}`,
-      ).events;
+      const { resourceVersion } = (bench.ask('GET', `${core}/pods`).body as TestObject).metadata;
+      const created = bench.watch(`${core}/pods?watch=true&labelSelector=name=cleanup-pod&resourceVersion=${resourceVersion}`).events;
       bench.done(
         'POST',
         `${apps}/deployments`,
@@ -190,7 +190,8 @@ describe('workloads', () => {
         items(`${apps}/replicasets?labelSelector=name=httpd`)
           .map(
             ({ metadata, spec, status }) =>
-              `${metadata.name === first ? 'old' : 'new'} ${spec['replicas'] as number} ${status['replicas'] as number} ${(status['availableReplicas'] as number | undefined) ?? 0}`,
+              `${metadata.name === first ? 'old' : 'new'} ${spec['replicas'] as number} ` +
+              `${status['replicas'] as number} ${(status['availableReplicas'] as number | undefined) ?? 0}`,
           )
           .sort()
           .join();
@@ -267,10 +268,12 @@ describe('workloads', () => {
       bench.done(
         'POST',
         `${apps}/${resource}`,
-        set(kind, 'status-test', labels, {
-          ...(kind === 'StatefulSet' ? { serviceName: 'none' } : {}),
-          ...(kind === 'DaemonSet' ? {} : { replicas: 1 }),
-        }),
+        set(
+          kind,
+          'status-test',
+          labels,
+          definedFields({ serviceName: kind === 'StatefulSet' ? 'none' : undefined, replicas: kind === 'DaemonSet' ? undefined : 1 }),
+        ),
       );
       bench.until(() => (running(`e2e=testing-${resource}`) > 0 ? 'yes' : 'no'), 'yes');
       const seen = bench.watch(`${apps}/${resource}?watch=true&labelSelector=e2e%3Dtesting-${resource}`).events;
@@ -725,7 +728,8 @@ describe('workloads', () => {
     it('a pod failure policy ignores a disruption', () => {
       const node = items('/api/v1/nodes').find(({ spec }) => spec['taints'] === undefined)?.metadata.name ?? '';
       const script =
-        '\n\t\t\tif [[ -r /data/foo ]]\n\t\t\tthen\n\t\t\t\texit 0\n\t\t\telif [[ $JOB_COMPLETION_INDEX -eq 0 ]]\n\t\t\tthen\n\t\t\t\ttouch /data/foo\n\t\t\t\tsleep 1000000\n\t\t\telse\n\t\t\t\texit 1\n\t\t\tfi\n\t\t';
+        '\n\t\t\tif [[ -r /data/foo ]]\n\t\t\tthen\n\t\t\t\texit 0\n\t\t\telif [[ $JOB_COMPLETION_INDEX -eq 0 ]]\n' +
+        '\t\t\tthen\n\t\t\t\ttouch /data/foo\n\t\t\t\tsleep 1000000\n\t\t\telse\n\t\t\t\texit 1\n\t\t\tfi\n\t\t';
       const pod = {
         nodeSelector: { 'kubernetes.io/hostname': node },
         volumes: [{ name: 'data', hostPath: { path: '/tmp/job-e2e/abc', type: 'DirectoryOrCreate' } }],

@@ -1,4 +1,5 @@
 // The clusters that can be chosen by name.
+import { definedFields } from '../../api/meta/defined-fields.ts';
 import { registryHosts } from '../../programs/images/catalog.ts';
 import type { MachinePlan, MachineRole, Topology } from '../topology.ts';
 import { isProviderId, providers } from '../../programs/cloud/providers.ts';
@@ -99,15 +100,16 @@ export function shapedTopology(preset: string, shape: ClusterShape): Topology {
   const isLarge = shape.workers > maxMeshNodes;
   const router = machine('traffic', 1, 'router', '192.168.1.1');
   const front = balancer[0] ?? (control[0] as MachinePlan);
-  return {
+  const topology: Topology = {
     ...common,
     preset,
     machines: [...outside, ...(isLarge ? [router] : []), ...balancer, ...behind],
     ...(isLarge ? { podRouter: router.address, podCidr: largePodCidr } : {}),
     endpoint: `${front.address}:6443`,
-    ...(zoneLatencyMs === undefined ? {} : { zoneLatencyMs }),
-    ...(shape.hardWay === true ? { hardWay: true, addons: false, controlPlaneHasNodes: false, etcdArgs: shape.etcdArgs ?? [] } : {}),
+    ...definedFields({ zoneLatencyMs }),
   };
+  if (shape.hardWay !== true) return topology;
+  return { ...topology, hardWay: true, addons: false, controlPlaneHasNodes: false, etcdArgs: shape.etcdArgs ?? [] };
 }
 
 const shapes: Readonly<Partial<Record<PresetName, ClusterShape>>> = {

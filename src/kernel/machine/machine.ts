@@ -12,6 +12,7 @@ import type {
 } from '../host.ts';
 import type { SimListener } from '../network/listener.ts';
 import { hostNamespace, RoutingTable, type Namespace, type RoutedMachine } from '../network/route.ts';
+import { pickDefined } from '../pick-defined.ts';
 import { createRandom } from '../random.ts';
 import type { SimWorld } from '../create-world.ts';
 import type { Machine, MachineOptions } from '../world.ts';
@@ -167,8 +168,7 @@ export class SimMachine implements Machine, RoutedMachine {
       pid: process.pid,
       name: process.name,
       code: status.code,
-      ...(status.signal === undefined ? {} : { signal: status.signal }),
-      ...(status.error === undefined ? {} : { error: status.error }),
+      ...pickDefined(status, ['signal', 'error']),
     });
     this.world.fabric.release(process, false);
     this.world.withdraw(process);

@@ -21,6 +21,7 @@ import type {
   TraceData,
 } from '../host.ts';
 import { SimLatch, SimMailbox } from '../mailbox.ts';
+import { pickDefined } from '../pick-defined.ts';
 import { createRandom } from '../random.ts';
 import type { Task, TaskHandle, Wait } from '../task.ts';
 import { DiskView } from './disk-view.ts';
@@ -54,24 +55,8 @@ export function hostOf(process: SimProcess, incarnation: number): PrivilegedHost
 const root = { uid: 0, gid: 0, groups: [] };
 
 /** The options that a child inherits from its parent. */
-function inheritedOptions({
-  namespace,
-  hostname,
-  root,
-  mounts,
-  readOnlyRoot,
-  user,
-  privileged,
-}: SpawnOptions): Omit<SpawnOptions, 'program'> {
-  return {
-    ...(namespace === undefined ? {} : { namespace }),
-    ...(hostname === undefined ? {} : { hostname }),
-    ...(root === undefined ? {} : { root }),
-    ...(mounts === undefined ? {} : { mounts }),
-    ...(readOnlyRoot === undefined ? {} : { readOnlyRoot }),
-    ...(user === undefined ? {} : { user }),
-    ...(privileged === undefined ? {} : { privileged }),
-  };
+function inheritedOptions(parent: SpawnOptions): Omit<SpawnOptions, 'program'> {
+  return pickDefined(parent, ['namespace', 'hostname', 'root', 'mounts', 'readOnlyRoot', 'user', 'privileged']);
 }
 
 abstract class Part {

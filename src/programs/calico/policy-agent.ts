@@ -1,6 +1,7 @@
 // Felix's part in network policies: watches policies, pods and namespaces, and programs the node's packet filters.
 import type { Pod } from '../../api/generated/core-v1.ts';
 import type { NetworkPolicy } from '../../api/generated/networking-v1.ts';
+import { definedFields } from '../../api/meta/defined-fields.ts';
 import type { ApiClient } from '../../client/contract.ts';
 import { keyOf, startInformer, waitForSync } from '../../client/informer.ts';
 import type { PacketFilter, PrivilegedHost } from '../../kernel/host.ts';
@@ -67,11 +68,7 @@ function* forward(host: PrivilegedHost, noteChange: () => void): Task<void> {
 }
 
 function summarize({ address, ingress, egress }: PacketFilter) {
-  return {
-    address,
-    ...(ingress === undefined ? {} : { ingress: ingress.policies }),
-    ...(egress === undefined ? {} : { egress: egress.policies }),
-  };
+  return { address, ...definedFields({ ingress: ingress?.policies, egress: egress?.policies }) };
 }
 
 /** Pods with addresses of their own: the node's from the plugin's files, the others as their kubelets report them. */

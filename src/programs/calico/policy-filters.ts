@@ -95,12 +95,10 @@ class PolicyCompiler {
     ports: readonly NetworkPolicyPort[],
     findNamed: (port: NetworkPolicyPort) => readonly FilterPort[],
   ): FilterRule {
-    return {
-      ...(peers.length === 0 ? {} : { peers: peers.map((peer) => this.#peer(pod.namespace, peer)) }),
-      ...(ports.length === 0
-        ? {}
-        : { ports: ports.flatMap((port) => (typeof port.port === 'string' ? findNamed(port) : [rangeOf(port)])) }),
-    };
+    return definedFields({
+      peers: peers.length === 0 ? undefined : peers.map((peer) => this.#peer(pod.namespace, peer)),
+      ports: ports.length === 0 ? undefined : ports.flatMap((port) => (typeof port.port === 'string' ? findNamed(port) : [rangeOf(port)])),
+    });
   }
 
   #peer(namespace: string, peer: NetworkPolicyPeer): FilterPeer {

@@ -90,15 +90,11 @@ function find<T extends Named>(list: readonly T[], kind: string, name: string): 
 
 /** Has one method for each action of the API, under the action's name. They throw CloudError. */
 class Account {
-  private readonly host: Host;
-  private readonly provider: Provider;
-  private readonly center: DataCenter;
-
-  constructor(host: Host, provider: Provider, center: DataCenter) {
-    this.host = host;
-    this.provider = provider;
-    this.center = center;
-  }
+  constructor(
+    private readonly host: Host,
+    private readonly provider: Provider,
+    private readonly center: DataCenter,
+  ) {}
 
   private get state(): DataCenter['state'] {
     return this.center.state;

@@ -24,14 +24,12 @@ export const cloudLoadBalancer: Program = {
 };
 
 class Balancers {
-  private readonly host: PrivilegedHost;
   private state: Pick<CloudState, 'instances' | 'loadBalancers'> = { instances: [], loadBalancers: [] };
   /** By the `ip:port` of the health check. */
   private readonly checks = new Map<string, TaskHandle>();
   private readonly healthy = new Set<string>();
 
-  constructor(host: PrivilegedHost) {
-    this.host = host;
+  constructor(private readonly host: PrivilegedHost) {
     host.trace.expose('targets', () => [...this.checks.keys()].map((address) => ({ address, healthy: this.healthy.has(address) })));
   }
 

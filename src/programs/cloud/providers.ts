@@ -94,7 +94,9 @@ export const providers: Readonly<Record<ProviderId, Provider>> = {
     identify: (serial) => ({
       id: `${serial}`,
       name: scaleSet + serial.toString(36).padStart(6, '0'),
-      providerId: `azure:///subscriptions/demo/resourceGroups/demo/providers/Microsoft.Compute/virtualMachineScaleSets/${scaleSet}/virtualMachines/${serial}`,
+      providerId:
+        'azure:///subscriptions/demo/resourceGroups/demo/providers/Microsoft.Compute/virtualMachineScaleSets/' +
+        `${scaleSet}/virtualMachines/${serial}`,
     }),
   },
   gke: {

@@ -67,8 +67,6 @@ const needsNode = ({ metadata, spec, status }: Pod): boolean =>
   (spec.priority ?? 0) >= expendablePriority;
 
 class Autoscaler {
-  private readonly context: CloudContext;
-  private readonly snapshot: () => Snapshot;
   private readonly recorder: EventRecorder;
   private readonly unneededSinceMs = new Map<string, number>();
   private noScaleDownUntilMs = 0;
@@ -78,9 +76,10 @@ class Autoscaler {
   private template: Node | undefined;
   private status: ApiObject & { readonly data?: { readonly status: string } } = statusMap;
 
-  constructor(context: CloudContext, snapshot: () => Snapshot) {
-    this.context = context;
-    this.snapshot = snapshot;
+  constructor(
+    private readonly context: CloudContext,
+    private readonly snapshot: () => Snapshot,
+  ) {
     this.recorder = createEventRecorder(context.host, context.client, { component: 'cluster-autoscaler' });
   }
 

@@ -1,4 +1,5 @@
 // Containers: processes of the machine in their sandbox's namespace. Created, started, watched, stopped, found again.
+import { definedFields, omitEmpty } from '../../api/meta/defined-fields.ts';
 import type { Latch, Mailbox, PrivilegedHost, ProcessHandle } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { ContainerConfig, ContainerResources } from '../../wire/cri.ts';
@@ -87,7 +88,7 @@ export class Containers {
         : config,
       program: 'problem' in command ? '' : command.program,
       args: 'problem' in command ? [] : command.args,
-      ...('problem' in command || command.argv0 === undefined ? {} : { argv0: command.argv0 }),
+      ...definedFields({ argv0: 'problem' in command || command.argv0 === undefined ? undefined : command.argv0 }),
       imageEnv: found.image.env ?? {},
       ...imageUserOf(found.image, config),
       ...(isStandIn ? {} : computeImageFacts(this.#host.disk, found.image, config)),
@@ -101,7 +102,7 @@ export class Containers {
       reason: '',
       message: 'problem' in command ? command.problem : '',
       process: undefined,
-      ...(isStandIn ? { isStandIn } : {}),
+      ...omitEmpty({ isStandIn }),
     };
     this.#store.saveContainer(record);
     for (const [path, text] of Object.entries(found.image.files ?? {})) this.#host.disk.write(rootOf(id) + path, text);
@@ -149,12 +150,14 @@ export class Containers {
     const handle = host.os.spawn({
       program: record.program,
       args: record.args,
-      ...(record.argv0 === undefined ? {} : { argv0: record.argv0 }),
+      ...definedFields({ argv0: record.argv0 }),
       name: sandbox.config.hostNetwork ? record.config.metadata.name : `${record.config.metadata.name}/${sandbox.config.metadata.name}`,
       ...computeProcessSpec(record, sandbox),
       isInit: record.config.sharesPids !== true,
-      ...(record.config.isNetworkAdmin === true && sandbox.config.hostNetwork ? { privileged: true } : {}),
-      ...(live.input === undefined ? {} : { input: live.input }),
+      ...definedFields({
+        privileged: record.config.isNetworkAdmin === true && sandbox.config.hostNetwork ? true : undefined,
+        input: live.input,
+      }),
       onOutput: (stream, text) => live.output.write(record.config.logPath, stream, text),
     });
     live.handle = handle;
@@ -180,7 +183,9 @@ export class Containers {
 
   #failToStart(record: ContainerRecord): never {
     const { id, sandboxId, podUid, config } = record;
-    const message = `failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: ${record.message}`;
+    const message =
+      'failed to create containerd task: failed to create shim task: OCI runtime create failed: ' +
+      `runc create failed: unable to start container process: error during container init: ${record.message}`;
     this.#store.saveContainer({
       ...record,
       state: 'CONTAINER_EXITED',

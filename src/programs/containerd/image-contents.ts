@@ -17,9 +17,7 @@ export function computeImageFacts(disk: Disk, image: StoredImage, config: Contai
   return {
     imageFacts: {
       image: config.image,
-      ...definedFields({ programs, server }),
-      ...(isStandIn === true ? { isStandIn } : {}),
-      ...(config.expected === undefined ? {} : { expected: config.expected }),
+      ...definedFields({ programs, server, isStandIn: isStandIn || undefined, expected: config.expected }),
       servers: findServers([...config.command, ...(config.command.length > 0 ? config.args : [])], (path) =>
         readMounted(disk, config, path),
       ),

@@ -1,4 +1,5 @@
 // The process spec of a container and of commands exec'd in it: environment, root folder, mounts and user.
+import { omitEmpty } from '../../api/meta/defined-fields.ts';
 import type { User } from '../../kernel/host.ts';
 import { imageVariable } from '../images/image-facts.ts';
 import { cgroupSeenBy, type ContainerRecord, rootOf, type SandboxRecord, sandboxFolder } from './records.ts';
@@ -20,24 +21,21 @@ export function computeProcessSpec(record: ContainerRecord, sandbox: SandboxReco
   if (ports !== undefined) env['TERRARIUM_PORTS'] = ports;
   if (record.imageFacts !== undefined) env[imageVariable] = JSON.stringify(record.imageFacts);
   const resolvConf = sandbox.config.dns === undefined ? '/etc/resolv.conf' : `${sandboxFolder(sandbox.id)}/resolv.conf`;
+  const mounts: { path: string; source: string; readOnly?: boolean }[] = [
+    { path: '/sys/fs/cgroup', source: cgroupSeenBy(record), readOnly: true },
+    { path: '/proc/1/oom_score_adj', source: `${cgroupSeenBy(record)}/oom_score_adj`, readOnly: true },
+  ];
+  if (sandbox.config.sysctls !== undefined)
+    mounts.push({ path: '/proc/sys', source: `${sandboxFolder(sandbox.id)}/proc-sys`, readOnly: true });
+  if (!record.config.mounts.some((mount) => mount.containerPath === '/etc/resolv.conf'))
+    mounts.push({ path: '/etc/resolv.conf', source: resolvConf });
+  for (const mount of record.config.mounts) mounts.push({ path: mount.containerPath, source: mount.hostPath, readOnly: mount.readonly });
   return {
     env,
     hostname: sandbox.config.hostname,
     root: rootOf(record.id),
-    mounts: [
-      { path: '/sys/fs/cgroup', source: cgroupSeenBy(record), readOnly: true },
-      { path: '/proc/1/oom_score_adj', source: `${cgroupSeenBy(record)}/oom_score_adj`, readOnly: true },
-      ...(sandbox.config.sysctls === undefined
-        ? []
-        : [{ path: '/proc/sys', source: `${sandboxFolder(sandbox.id)}/proc-sys`, readOnly: true }]),
-      ...(record.config.mounts.some((mount) => mount.containerPath === '/etc/resolv.conf')
-        ? []
-        : [{ path: '/etc/resolv.conf', source: resolvConf }]),
-      ...record.config.mounts.map((mount) => ({ path: mount.containerPath, source: mount.hostPath, readOnly: mount.readonly })),
-    ],
-    ...(sandbox.namespace === '' ? {} : { namespace: sandbox.namespace }),
-    ...(record.config.privileged === true ? { privileged: true } : {}),
-    ...(record.config.readonlyRootfs === true ? { readOnlyRoot: true } : {}),
+    mounts,
+    ...omitEmpty({ namespace: sandbox.namespace, privileged: record.config.privileged, readOnlyRoot: record.config.readonlyRootfs }),
     ...userOf(record),
   };
 }

@@ -1,5 +1,6 @@
 // The runtime's records of sandboxes and containers. Every change makes a new record, which is written to the disk, so that a restarted
 // containerd finds its containers again: they are processes of the machine, not its own.
+import { definedFields } from '../../api/meta/defined-fields.ts';
 import type { Disk, PrivilegedHost, ProcessHandle } from '../../kernel/host.ts';
 import type { ImageFacts } from '../images/image-facts.ts';
 import type { ContainerConfig, ContainerStatus, PodSandboxConfig, PodSandboxStatus } from '../../wire/cri.ts';
@@ -98,7 +99,7 @@ export function containerStatus(record: ContainerRecord): ContainerStatus {
     startedAtMs: record.startedAtMs,
     finishedAtMs: record.finishedAtMs,
     exitCode: record.exitCode,
-    ...(record.signal === undefined ? {} : { signal: record.signal }),
+    ...definedFields({ signal: record.signal }),
     reason: record.reason,
     message: record.message,
     image: record.image,
@@ -106,7 +107,7 @@ export function containerStatus(record: ContainerRecord): ContainerStatus {
     logPath: record.config.logPath,
     labels: record.config.labels,
     pid: record.process?.pid ?? 0,
-    ...(record.isStandIn === undefined ? {} : { isStandIn: record.isStandIn }),
+    ...definedFields({ isStandIn: record.isStandIn }),
   };
 }
 

@@ -7,15 +7,14 @@ import { RecordStore } from './record-store.ts';
 import { Sandboxes } from './sandboxes.ts';
 
 export class Runtime {
-  readonly host: PrivilegedHost;
-  readonly config: RuntimeConfig;
   readonly store: RecordStore;
   readonly containers: Containers;
   readonly sandboxes: Sandboxes;
 
-  constructor(host: PrivilegedHost, config: RuntimeConfig) {
-    this.host = host;
-    this.config = config;
+  constructor(
+    readonly host: PrivilegedHost,
+    readonly config: RuntimeConfig,
+  ) {
     this.store = new RecordStore(host);
     this.containers = new Containers(host, config, this.store);
     this.sandboxes = new Sandboxes(host, config, this.store, this.containers);

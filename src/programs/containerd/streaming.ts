@@ -35,22 +35,22 @@ function spawnInside(
   if (program === undefined) {
     throw new RpcFailure(
       'Unknown',
-      `failed to exec in container: failed to start exec "${runtime.host.random.hex(64)}": OCI runtime exec failed: exec failed: unable to start container process: ${notFound(first)}: unknown`,
+      `failed to exec in container: failed to start exec "${runtime.host.random.hex(64)}": OCI runtime exec failed: ` +
+        `exec failed: unable to start container process: ${notFound(first)}: unknown`,
     );
   }
   runtime.host.trace.emit<ContainerdEvent>({ type: 'containerd.exec', id: containerId, command: cmd });
   const input = withInput ? runtime.host.tasks.mailbox<string>() : undefined;
+  const env = { ...options.env };
+  if (record.imageFacts !== undefined) env[imageVariable] = JSON.stringify(factsForExec(record.imageFacts, isDeclared));
+  if (tty) Object.assign(env, terminalEnv);
   const handle = runtime.host.os.spawn({
     program,
     args,
     argv0: first,
     name: `${name}/${record.config.metadata.name}/${pod}`,
     ...options,
-    env: {
-      ...options.env,
-      ...(record.imageFacts === undefined ? {} : { [imageVariable]: JSON.stringify(factsForExec(record.imageFacts, isDeclared)) }),
-      ...(tty ? terminalEnv : {}),
-    },
+    env,
     ...(input === undefined ? {} : { input }),
     onOutput,
   });
@@ -182,7 +182,9 @@ export function portForward(runtime: Runtime, sandboxId: string, port: number): 
       } catch (error) {
         if ((error as { code?: string }).code === undefined) throw error;
         stream.send({
-          error: `failed to execute portforward in network namespace "${sandbox.namespace}": failed to connect to localhost:${port} inside namespace "${sandboxId}", IPv4: ${(error as Error).message}`,
+          error:
+            `failed to execute portforward in network namespace "${sandbox.namespace}": failed to connect ` +
+            `to localhost:${port} inside namespace "${sandboxId}", IPv4: ${(error as Error).message}`,
         });
         stream.close();
         return;

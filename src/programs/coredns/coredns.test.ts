@@ -69,7 +69,9 @@ describe('names of the cluster', () => {
 describe('the Corefile', () => {
   it("is kubeadm's", () => {
     const text =
-      '.:53 {\n    errors\n    health {\n       lameduck 5s\n    }\n    ready\n    kubernetes cluster.local in-addr.arpa ip6.arpa {\n       pods insecure\n       fallthrough in-addr.arpa ip6.arpa\n       ttl 30\n    }\n    prometheus :9153\n    forward . /etc/resolv.conf {\n       max_concurrent 1000\n    }\n    cache 30\n}\n';
+      '.:53 {\n    errors\n    health {\n       lameduck 5s\n    }\n    ready\n    kubernetes cluster.local in-addr.arpa ip6.arpa {\n' +
+      '       pods insecure\n       fallthrough in-addr.arpa ip6.arpa\n       ttl 30\n    }\n' +
+      '    prometheus :9153\n    forward . /etc/resolv.conf {\n       max_concurrent 1000\n    }\n    cache 30\n}\n';
     expect(parseCorefile(text)).toMatchObject({
       port: 53,
       zones: ['cluster.local', 'in-addr.arpa', 'ip6.arpa'],

@@ -32,7 +32,8 @@ export const coredns: Program = {
     // Lame duck mode: report not ready, but keep answering for a while.
     server.isReady = false;
     host.output.write(
-      `[INFO] SIGTERM: Shutting down servers then terminating\n[INFO] plugin/health: Going into lameduck mode for ${corefile.lameduckMs / 1000}s\n`,
+      '[INFO] SIGTERM: Shutting down servers then terminating\n' +
+        `[INFO] plugin/health: Going into lameduck mode for ${corefile.lameduckMs / 1000}s\n`,
     );
     yield* host.clock.sleep(corefile.lameduckMs);
     return 0;

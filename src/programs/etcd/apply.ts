@@ -22,15 +22,11 @@ import { errors, EtcdError } from './errors.ts';
 export type Header = (revision: number) => ResponseHeader;
 
 export class Applier {
-  private readonly store: MvccStore;
-  private readonly lessor: Lessor;
-  private readonly header: Header;
-
-  constructor(store: MvccStore, lessor: Lessor, header: Header) {
-    this.store = store;
-    this.lessor = lessor;
-    this.header = header;
-  }
+  constructor(
+    private readonly store: MvccStore,
+    private readonly lessor: Lessor,
+    private readonly header: Header,
+  ) {}
 
   range(request: RangeRequest): RangeResponse {
     const { kvs, more, count, revision } = this.store.range(request);

@@ -130,7 +130,8 @@ describe('a cluster of three', () => {
         .flatMap((each) =>
           each.events.map(
             (event) =>
-              `${event.type} ${event.kv.key}@${event.kv.modRevision}${event.prevKv === undefined ? '' : ` was ${String(event.prevKv.value)}`}`,
+              `${event.type} ${event.kv.key}@${event.kv.modRevision}` +
+              (event.prevKv === undefined ? '' : ` was ${String(event.prevKv.value)}`),
           ),
         );
     expect(events(7)).toEqual(['PUT /a/2@4', 'PUT /a/3@5', 'PUT /a/4@6', 'PUT /a/1@7 was 1', 'DELETE /a/0@8 was 0']);

@@ -102,11 +102,13 @@ function* status(host: Host, flags: Flags, args: readonly string[]): Task<void> 
   if (output === 'table') host.output.write(drawTable(['HASH', 'REVISION', 'TOTAL KEYS', 'TOTAL SIZE'], rows));
   else if (output === 'json')
     host.output.write(
-      `{"hash":${hash},"revision":${state.store.revision},"totalKey":${keys},"totalSize":${sizeBytes},"version":${JSON.stringify(state.clusterVersion)}}\n`,
+      `{"hash":${hash},"revision":${state.store.revision},"totalKey":${keys},` +
+        `"totalSize":${sizeBytes},"version":${JSON.stringify(state.clusterVersion)}}\n`,
     );
   else if (output === 'fields')
     host.output.write(
-      `"Hash" : ${hash}\n"Revision" : ${state.store.revision}\n"Keys" : ${keys}\n"Size" : ${sizeBytes}\n"Version" : ${JSON.stringify(state.clusterVersion)}\n`,
+      `"Hash" : ${hash}\n"Revision" : ${state.store.revision}\n"Keys" : ${keys}\n` +
+        `"Size" : ${sizeBytes}\n"Version" : ${JSON.stringify(state.clusterVersion)}\n`,
     );
   else host.output.write(`${(rows[0] as string[]).join(', ')}\n`);
 }

@@ -22,19 +22,16 @@ export interface LeaseKeeperOptions {
 const checkpointEveryMs = 5 * 60_000;
 
 export class LeaseKeeper {
-  private readonly host: Host;
-  private readonly lessor: Lessor;
-  private readonly peers: Peers;
-  private readonly options: LeaseKeeperOptions;
   private readonly signal: Mailbox<true>;
   private readonly origin: number;
   private readonly revoking = new Set<string>();
 
-  constructor(host: Host, lessor: Lessor, peers: Peers, options: LeaseKeeperOptions) {
-    this.host = host;
-    this.lessor = lessor;
-    this.peers = peers;
-    this.options = options;
+  constructor(
+    private readonly host: Host,
+    private readonly lessor: Lessor,
+    private readonly peers: Peers,
+    private readonly options: LeaseKeeperOptions,
+  ) {
     this.signal = host.tasks.mailbox<true>();
     this.origin = host.trace.cause;
   }

@@ -22,11 +22,8 @@ export class Lessor {
   private leases = new Map<string, Lease>();
   private byKey = new Map<string, Lease>();
   private leading = false;
-  private readonly minTtlSeconds: number;
 
-  constructor(minTtlSeconds: number) {
-    this.minTtlSeconds = minTtlSeconds;
-  }
+  constructor(private readonly minTtlSeconds: number) {}
 
   get size(): number {
     return this.leases.size;

@@ -51,7 +51,8 @@ export const createEtcd = (prepare: (server: EtcdServer) => void = () => undefin
       return 1;
     }
     host.output.write(
-      `{"level":"info","msg":"starting an etcd server","local-member-id":"${server.id}","cluster-id":"${server.clusterId}","name":"${config.name}","data-dir":"${config.dataDir}"}\n`,
+      `{"level":"info","msg":"starting an etcd server","local-member-id":"${server.id}",` +
+        `"cluster-id":"${server.clusterId}","name":"${config.name}","data-dir":"${config.dataDir}"}\n`,
     );
     host.usage.memoryBytes = 64 * 1024 * 1024;
     host.trace.expose('raft', () => raftView(server));
@@ -117,7 +118,8 @@ function serveClients(
         streamFamily: (request) => (request.path.endsWith('/Watch') ? 'watch' : 'etcd'),
         onHandshakeError: (remote, problem) =>
           host.output.error(
-            `{"level":"warn","msg":"rejected connection on client endpoint","remote-addr":"${remote}","error":${JSON.stringify(problem)}}\n`,
+            '{"level":"warn","msg":"rejected connection on client ' +
+              `endpoint","remote-addr":"${remote}","error":${JSON.stringify(problem)}}\n`,
           ),
       }),
     );

@@ -62,9 +62,6 @@ export function* dialPeer(host: Host, url: string, tls: TlsIdentity | undefined,
 }
 
 export class Peers {
-  private readonly host: Host;
-  private readonly options: PeerOptions;
-  private readonly handlers: PeerHandlers;
   private readonly peers = new Map<string, Peer>();
   private readonly questions = new Map<number, (answer: unknown) => void>();
   private lastQuestion = 0;
@@ -72,10 +69,11 @@ export class Peers {
   private readonly origin: number;
   self = '';
 
-  constructor(host: Host, options: PeerOptions, handlers: PeerHandlers) {
-    this.host = host;
-    this.options = options;
-    this.handlers = handlers;
+  constructor(
+    private readonly host: Host,
+    private readonly options: PeerOptions,
+    private readonly handlers: PeerHandlers,
+  ) {
     this.origin = host.trace.cause;
   }
 
@@ -289,7 +287,8 @@ export class Peers {
         );
         if (!accepted.ok) {
           host.output.error(
-            `{"level":"warn","msg":"rejected connection on peer endpoint","remote-addr":"${connection.remote}","error":"${accepted.problem ?? 'EOF'}"}\n`,
+            '{"level":"warn","msg":"rejected connection on peer ' +
+              `endpoint","remote-addr":"${connection.remote}","error":"${accepted.problem ?? 'EOF'}"}\n`,
           );
           return;
         }
@@ -316,7 +315,8 @@ export class Peers {
       if (hello?.kind !== 'stream' || hello.clusterId !== options.clusterId || hello.to !== options.memberId) {
         if (hello?.kind === 'stream')
           host.output.error(
-            `{"level":"warn","msg":"request cluster ID mismatch","local-member-cluster-id":"${options.clusterId}","remote-peer-cluster-id":"${hello.clusterId}"}\n`,
+            '{"level":"warn","msg":"request cluster ID ' +
+              `mismatch","local-member-cluster-id":"${options.clusterId}","remote-peer-cluster-id":"${hello.clusterId}"}\n`,
           );
         return;
       }

@@ -16,10 +16,6 @@ import { weigh } from './weight.ts';
 const maxGapOfApplied = 5000;
 
 export class Proposer {
-  private readonly host: Host;
-  private readonly config: EtcdConfig;
-  private readonly node: RaftNode;
-  private readonly peers: Peers;
   private readonly requestTimeoutMs: number;
   private readonly pump: () => void;
   private readonly waiting = new Map<string, Mailbox<Outcome>>();
@@ -29,16 +25,12 @@ export class Proposer {
   leaderElectedMs = 0;
 
   constructor(
-    host: Host,
-    config: EtcdConfig,
-    node: RaftNode,
-    peers: Peers,
+    private readonly host: Host,
+    private readonly config: EtcdConfig,
+    private readonly node: RaftNode,
+    private readonly peers: Peers,
     options: { readonly requestTimeoutMs: number; readonly prefix: string; readonly pump: () => void },
   ) {
-    this.host = host;
-    this.config = config;
-    this.node = node;
-    this.peers = peers;
     this.requestTimeoutMs = options.requestTimeoutMs;
     this.idPrefix = options.prefix;
     this.pump = options.pump;

@@ -30,12 +30,6 @@ export interface RaftDriverOptions {
 }
 
 export class RaftDriver {
-  private readonly host: Host;
-  private readonly node: RaftNode;
-  private readonly wal: Wal;
-  private readonly peers: Peers;
-  private readonly machine: StateMachine;
-  private readonly options: RaftDriverOptions;
   private readonly work: Mailbox<Ready>;
   private busy = false;
   private saving = false;
@@ -54,13 +48,14 @@ export class RaftDriver {
   /** Called when a slow disk delayed the leader's heartbeat. */
   onLateHeartbeat: (tookMs: number) => void = () => undefined;
 
-  constructor(host: Host, node: RaftNode, wal: Wal, peers: Peers, machine: StateMachine, options: RaftDriverOptions) {
-    this.host = host;
-    this.node = node;
-    this.wal = wal;
-    this.peers = peers;
-    this.machine = machine;
-    this.options = options;
+  constructor(
+    private readonly host: Host,
+    private readonly node: RaftNode,
+    private readonly wal: Wal,
+    private readonly peers: Peers,
+    private readonly machine: StateMachine,
+    private readonly options: RaftDriverOptions,
+  ) {
     this.work = host.tasks.mailbox<Ready>();
     this.snapshotIndex = options.snapshotIndex;
     this.origin = host.trace.cause;

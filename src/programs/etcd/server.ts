@@ -36,8 +36,6 @@ const maxBytesPerMessage = 1024 * 1024;
 const removedStayMs = 1000;
 
 export class EtcdServer implements StateMachine, StateListener {
-  readonly host: Host;
-  readonly config: EtcdConfig;
   readonly id: string;
   readonly clusterId: string;
   readonly state: EtcdState;
@@ -56,9 +54,12 @@ export class EtcdServer implements StateMachine, StateListener {
   private defragmenting: Latch | undefined;
   private alarming = false;
 
-  constructor(host: Host, config: EtcdConfig, start: Start, tls: Pick<PeerOptions, 'clientTls' | 'serverTls'>) {
-    this.host = host;
-    this.config = config;
+  constructor(
+    readonly host: Host,
+    readonly config: EtcdConfig,
+    start: Start,
+    tls: Pick<PeerOptions, 'clientTls' | 'serverTls'>,
+  ) {
     this.id = start.id;
     this.clusterId = start.clusterId;
     this.recovered = start.recovered;
@@ -334,7 +335,8 @@ export class EtcdServer implements StateMachine, StateListener {
   private leave(afterMs: number): void {
     const { host } = this;
     host.output.error(
-      '{"level":"warn","msg":"server error","error":"the member has been permanently removed from the cluster"}\n{"level":"warn","msg":"data-dir used by this member must be removed"}\n',
+      '{"level":"warn","msg":"server error","error":"the member has been permanently removed from the cluster"}\n' +
+        '{"level":"warn","msg":"data-dir used by this member must be removed"}\n',
     );
     host.tasks.spawn(
       'leave',

@@ -39,20 +39,16 @@ export class EtcdState {
   private alarmList: Alarm[] = [];
   /** The entry that is being applied. */
   private applying = 0;
-  private readonly host: Host;
   private readonly memberName: string;
   private readonly memberId: string;
-  private readonly listener: StateListener;
 
   constructor(
-    host: Host,
+    private readonly host: Host,
     member: { readonly name: string; readonly id: string; readonly minLeaseSeconds: number },
-    listener: StateListener,
+    private readonly listener: StateListener,
   ) {
-    this.host = host;
     this.memberName = member.name;
     this.memberId = member.id;
-    this.listener = listener;
     this.lessor = new Lessor(member.minLeaseSeconds);
     this.watches = new WatchHub(host, this.store);
     this.applier = new Applier(this.store, this.lessor, (revision) => listener.header(revision));
@@ -124,7 +120,8 @@ export class EtcdState {
       case 'cluster-version':
         this.clusterVersion = request.version;
         host.output.error(
-          `{"level":"info","msg":"set initial cluster version","local-member-id":"${this.memberId}","cluster-version":"${request.version.replace(/\.\d+$/, '')}"}\n`,
+          '{"level":"info","msg":"set initial cluster ' +
+            `version","local-member-id":"${this.memberId}","cluster-version":"${request.version.replace(/\.\d+$/, '')}"}\n`,
         );
         return { header: this.listener.header() };
       case 'publish':

@@ -21,7 +21,6 @@ const hex = (value: number): string => value.toString(16).padStart(16, '0');
 const slowSyncMs = 1000;
 
 export class Wal {
-  private readonly host: Host;
   private readonly folder: string;
   private readonly snapFolder: string;
   private metadata: Metadata | undefined;
@@ -31,8 +30,10 @@ export class Wal {
   /** Called after a slow sync. */
   onSlowSync: (tookMs: number) => void = () => undefined;
 
-  constructor(host: Host, dataDir: string) {
-    this.host = host;
+  constructor(
+    private readonly host: Host,
+    dataDir: string,
+  ) {
     this.folder = `${dataDir}/member/wal`;
     this.snapFolder = `${dataDir}/member/snap`;
   }
@@ -75,7 +76,8 @@ export class Wal {
         // A torn record is the last write and was never acknowledged, so it can be dropped.
         disk.rewriteLog(path, reading.records.length, []);
         this.host.output.error(
-          `{"level":"info","msg":"repairing WAL","path":"${path}"}\n{"level":"warn","msg":"repaired WAL","path":"${path}","error":"unexpected EOF"}\n`,
+          `{"level":"info","msg":"repairing WAL","path":"${path}"}\n` +
+            `{"level":"warn","msg":"repaired WAL","path":"${path}","error":"unexpected EOF"}\n`,
         );
       }
       for (const record of reading.records) all.push(record);

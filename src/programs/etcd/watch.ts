@@ -46,8 +46,6 @@ function folderOfRange({ key, rangeEnd }: Watcher): string {
 }
 
 export class WatchHub {
-  private readonly host: Host;
-  readonly store: MvccStore;
   private readonly exact = new Map<string, Set<Watcher>>();
   private readonly ranges = new Set<Watcher>();
   /** Watchers indexed by the folder (`/registry/pods/`) that contains their range, so that a change visits only that folder's watchers. */
@@ -55,10 +53,10 @@ export class WatchHub {
   private wide = 0;
   readonly streams = new Set<WatchStream>();
 
-  constructor(host: Host, store: MvccStore) {
-    this.host = host;
-    this.store = store;
-  }
+  constructor(
+    private readonly host: Host,
+    readonly store: MvccStore,
+  ) {}
 
   get watcherCount(): number {
     let count = this.ranges.size;
@@ -142,10 +140,6 @@ const noEvents: readonly WatchedEvent[] = [];
 
 /** One client's stream with any number of watchers. */
 export class WatchStream {
-  private readonly host: Host;
-  private readonly hub: WatchHub;
-  private readonly stream: HttpStream;
-  private readonly header: () => ResponseHeader;
   private readonly progressMs: number;
   readonly needsLeader: boolean;
   private readonly watchers = new Map<number, Watcher>();
@@ -154,16 +148,12 @@ export class WatchStream {
   private ended = false;
 
   constructor(
-    host: Host,
-    hub: WatchHub,
-    stream: HttpStream,
-    header: () => ResponseHeader,
+    private readonly host: Host,
+    private readonly hub: WatchHub,
+    private readonly stream: HttpStream,
+    private readonly header: () => ResponseHeader,
     options: { readonly progressMs: number; readonly needsLeader: boolean },
   ) {
-    this.host = host;
-    this.hub = hub;
-    this.stream = stream;
-    this.header = header;
     this.progressMs = options.progressMs;
     this.needsLeader = options.needsLeader;
   }

@@ -60,9 +60,13 @@ export function* endpointHealth(session: Session): Task<void> {
     );
   } else if (session.output === 'json') {
     const healthJson = found
-      .map(
-        (health) =>
-          `{"endpoint":${JSON.stringify(health.endpoint)},"health":${health.error === ''},"took":"${goDuration(health.tookMs)}"${health.error === '' ? '' : `,"error":${JSON.stringify(health.error)}`}}`,
+      .map((health) =>
+        JSON.stringify({
+          endpoint: health.endpoint,
+          health: health.error === '',
+          took: goDuration(health.tookMs),
+          error: health.error || undefined,
+        }),
       )
       .join(',');
     session.print(`[${healthJson}]\n`);
@@ -128,7 +132,9 @@ export function* endpointStatus(session: Session): Task<void> {
     const statusJson = found
       .map(
         ({ endpoint, status }) =>
-          `{"Endpoint":${JSON.stringify(endpoint)},"Status":{"header":${jsonHeader(status.header)},"version":"${status.version}","dbSize":${status.dbSize},"leader":${decimal(status.leader)},"raftIndex":${status.raftIndex},"raftTerm":${status.raftTerm},"raftAppliedIndex":${status.raftAppliedIndex},"dbSizeInUse":${status.dbSizeInUse}}}`,
+          `{"Endpoint":${JSON.stringify(endpoint)},"Status":{"header":${jsonHeader(status.header)},"version":"${status.version}",` +
+          `"dbSize":${status.dbSize},"leader":${decimal(status.leader)},"raftIndex":${status.raftIndex},` +
+          `"raftTerm":${status.raftTerm},"raftAppliedIndex":${status.raftAppliedIndex},"dbSizeInUse":${status.dbSizeInUse}}}`,
       )
       .join(',');
     session.print(`[${statusJson}]\n`);
@@ -137,7 +143,10 @@ export function* endpointStatus(session: Session): Task<void> {
       found
         .map(
           ({ endpoint, status }) =>
-            `${fieldsHeader(status.header)}"Version" : "${status.version}"\n"DBSize" : ${status.dbSize}\n"Leader" : ${decimal(status.leader)}\n"IsLearner" : ${status.isLearner}\n"RaftIndex" : ${status.raftIndex}\n"RaftTerm" : ${status.raftTerm}\n"RaftAppliedIndex" : ${status.raftAppliedIndex}\n"Errors" : [${status.errors.join(' ')}]\n"Endpoint" : ${JSON.stringify(endpoint)}\n\n`,
+            `${fieldsHeader(status.header)}"Version" : "${status.version}"\n"DBSize" : ${status.dbSize}\n` +
+            `"Leader" : ${decimal(status.leader)}\n"IsLearner" : ${status.isLearner}\n"RaftIndex" : ${status.raftIndex}\n` +
+            `"RaftTerm" : ${status.raftTerm}\n"RaftAppliedIndex" : ${status.raftAppliedIndex}\n` +
+            `"Errors" : [${status.errors.join(' ')}]\n"Endpoint" : ${JSON.stringify(endpoint)}\n\n`,
         )
         .join(''),
     );
@@ -166,7 +175,8 @@ export function* endpointHashKv(session: Session): Task<void> {
     const hashJson = found
       .map(
         ({ endpoint, answer }) =>
-          `{"Endpoint":${JSON.stringify(endpoint)},"HashKV":{"header":${jsonHeader(answer.header)},"hash":${answer.hash},"compact_revision":${answer.compactRevision},"hash_revision":${answer.hashRevision}}}`,
+          `{"Endpoint":${JSON.stringify(endpoint)},"HashKV":{"header":${jsonHeader(answer.header)},` +
+          `"hash":${answer.hash},"compact_revision":${answer.compactRevision},"hash_revision":${answer.hashRevision}}}`,
       )
       .join(',');
     session.print(`[${hashJson}]\n`);
@@ -175,7 +185,8 @@ export function* endpointHashKv(session: Session): Task<void> {
       found
         .map(
           ({ endpoint, answer }) =>
-            `${fieldsHeader(answer.header)}"Endpoint" : ${JSON.stringify(endpoint)}\n"Hash" : ${answer.hash}\n"HashRevision" : ${answer.hashRevision}\n\n`,
+            `${fieldsHeader(answer.header)}"Endpoint" : ${JSON.stringify(endpoint)}\n` +
+            `"Hash" : ${answer.hash}\n"HashRevision" : ${answer.hashRevision}\n\n`,
         )
         .join(''),
     );

@@ -1,4 +1,5 @@
 // put, get, del, compact: builds the requests (also for transactions) and formats the responses.
+import { definedFields, omitEmpty } from '../../api/meta/defined-fields.ts';
 import type { Flags } from '../../client/flags.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { DeleteRangeRequest, DeleteRangeResponse, PutRequest, PutResponse, RangeRequest, RangeResponse } from '../../wire/etcd-rpc.ts';
@@ -44,10 +45,9 @@ export function putRequest({ args, flags }: CommandLine, value = args[1]): PutRe
   return {
     key,
     value: ignoreValue ? undefined : value,
-    ...(lease === undefined ? {} : { lease: lease.toLowerCase() }),
+    ...definedFields({ lease: lease === undefined ? undefined : lease.toLowerCase() }),
     prevKv: flags.bool('prev-kv'),
-    ...(ignoreValue ? { ignoreValue } : {}),
-    ...(flags.bool('ignore-lease') ? { ignoreLease: true } : {}),
+    ...omitEmpty({ ignoreValue, ignoreLease: flags.bool('ignore-lease') }),
   };
 }
 
@@ -88,7 +88,7 @@ export function getRequest(words: CommandLine): RangeRequest {
   const whole = (flag: string, name: keyof RangeRequest): object => (isOn(flags, flag) ? { [name]: flags.number(flag, 0) } : {});
   return {
     ...rangeOf(words, 'get'),
-    ...(consistency === 's' ? { serializable: true } : {}),
+    ...omitEmpty({ serializable: consistency === 's' }),
     ...whole('rev', 'revision'),
     ...whole('limit', 'limit'),
     ...whole('min-mod-rev', 'minModRevision'),
@@ -97,7 +97,7 @@ export function getRequest(words: CommandLine): RangeRequest {
     ...whole('max-create-rev', 'maxCreateRevision'),
     // Sorting by something means ascending, unless told otherwise.
     ...(order === '' && target === '' ? {} : { sortOrder: (order || 'ASCEND') as 'ASCEND' | 'DESCEND' }),
-    ...(target === '' ? {} : { sortTarget: (target === 'MODIFY' ? 'MOD' : target) as 'KEY' }),
+    ...definedFields({ sortTarget: ((target === 'MODIFY' ? 'MOD' : target) || undefined) as 'KEY' | undefined }),
     keysOnly,
     countOnly,
   };

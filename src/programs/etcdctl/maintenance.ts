@@ -83,10 +83,8 @@ export function* alarm(session: Session, action: 'GET' | 'DEACTIVATE'): Task<voi
     { action },
   );
   if (session.output === 'json') {
-    const alarmsJson =
-      alarms.length === 0
-        ? ''
-        : `,"alarms":[${alarms.map((each) => `{"memberID":${decimal(each.memberId)},"alarm":${each.alarm === 'NOSPACE' ? 1 : 2}}`).join(',')}]`;
+    const items = alarms.map((each) => `{"memberID":${decimal(each.memberId)},"alarm":${each.alarm === 'NOSPACE' ? 1 : 2}}`);
+    const alarmsJson = items.length === 0 ? '' : `,"alarms":[${items.join(',')}]`;
     return session.print(`{"header":${jsonHeader(header)}${alarmsJson}}\n`);
   }
   session.print(alarms.map((each) => `memberID:${decimal(each.memberId)} alarm:${each.alarm} \n`).join(''));

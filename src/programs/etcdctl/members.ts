@@ -44,7 +44,10 @@ export function* memberList(session: Session): Task<void> {
     const each = (member: Member): string => {
       const peerLines = member.peerUrls.map((url) => `"PeerURL" : ${JSON.stringify(url)}\n`).join('');
       const clientLines = member.clientUrls.map((url) => `"ClientURL" : ${JSON.stringify(url)}\n`).join('');
-      return `"ID" : ${decimal(member.id)}\n"Name" : ${JSON.stringify(member.name)}\n${peerLines}${clientLines}"IsLearner" : ${member.isLearner}\n\n`;
+      return (
+        `"ID" : ${decimal(member.id)}\n"Name" : ${JSON.stringify(member.name)}\n` +
+        `${peerLines}${clientLines}"IsLearner" : ${member.isLearner}\n\n`
+      );
     };
     return session.print(fieldsHeader(answer.header) + answer.members.map(each).join(''));
   }
@@ -64,14 +67,16 @@ export function* memberAdd(session: Session): Task<void> {
   });
   if (session.output === 'json')
     return session.print(
-      `{"header":${jsonHeader(answer.header)},"member":${jsonMember(answer.member)},"members":[${answer.members.map(jsonMember).join(',')}]}\n`,
+      `{"header":${jsonHeader(answer.header)},"member":${jsonMember(answer.member)},` +
+        `"members":[${answer.members.map(jsonMember).join(',')}]}\n`,
     );
   session.print(`Member ${padded(answer.member.id)} added to cluster ${padded(answer.header.clusterId)}\n`);
   const parts = answer.members.flatMap((member) =>
     member.peerUrls.map((url) => `${member.id === answer.member.id ? name : member.name}=${url}`),
   );
   session.print(
-    `\nETCD_NAME="${name}"\nETCD_INITIAL_CLUSTER="${parts.join(',')}"\nETCD_INITIAL_ADVERTISE_PEER_URLS="${peerUrls.join(',')}"\nETCD_INITIAL_CLUSTER_STATE="existing"\n`,
+    `\nETCD_NAME="${name}"\nETCD_INITIAL_CLUSTER="${parts.join(',')}"\n` +
+      `ETCD_INITIAL_ADVERTISE_PEER_URLS="${peerUrls.join(',')}"\nETCD_INITIAL_CLUSTER_STATE="existing"\n`,
   );
 }
 

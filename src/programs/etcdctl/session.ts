@@ -1,4 +1,5 @@
 // One invocation: flags, endpoints, and calls to them.
+import { definedFields } from '../../api/meta/defined-fields.ts';
 import { parseFlags, type Flags } from '../../client/flags.ts';
 import type { Host } from '../../kernel/host.ts';
 import { NetworkError } from '../../kernel/network/network-error.ts';
@@ -48,7 +49,6 @@ export const booleans: readonly string[] = [
 const keepAlive = { idleMs: 2000, timeoutMs: 6000 };
 
 export class Session {
-  readonly host: Host;
   readonly flags: Flags;
   /** Without the words of the command. */
   args: readonly string[];
@@ -58,8 +58,10 @@ export class Session {
   private readonly tls: TlsIdentity;
   readonly timeoutMs: number;
 
-  constructor(host: Host, words: readonly string[]) {
-    this.host = host;
+  constructor(
+    readonly host: Host,
+    words: readonly string[],
+  ) {
     const flags = parseFlags(
       words.map((word) => {
         if (word === '-w') return '--write-out';
@@ -81,10 +83,10 @@ export class Session {
     const key = setting('key');
     const ca = setting('cacert');
     try {
-      this.tls = {
-        ...(cert === undefined ? {} : { own: loadKeyPair(host, cert, key ?? cert) }),
-        ...(ca === undefined ? {} : { trust: loadCertificates(host, ca) }),
-      };
+      this.tls = definedFields({
+        own: cert === undefined ? undefined : loadKeyPair(host, cert, key ?? cert),
+        trust: ca === undefined ? undefined : loadCertificates(host, ca),
+      });
     } catch (error) {
       throw new Failure((error as Error).message, 5);
     }

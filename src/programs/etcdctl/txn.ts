@@ -24,13 +24,10 @@ export function* txn(session: Session): Task<void> {
 
 /** Standard input in blocks that an empty line ends. */
 class Lines {
-  private readonly session: Session;
   private rest = '';
   private ended = false;
 
-  constructor(session: Session) {
-    this.session = session;
-  }
+  constructor(private readonly session: Session) {}
 
   *block(): Task<string[]> {
     const block: string[] = [];

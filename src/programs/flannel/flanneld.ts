@@ -16,7 +16,7 @@ const annotation = (name: string): string => `flannel.alpha.coreos.com/${name}`;
 const addressOf = ({ status }: Node): string | undefined => status?.addresses?.find(({ type }) => type === 'InternalIP')?.address;
 
 /** One tunnel route to each other node's pod CIDR. */
-export function computeTunnels(nodes: readonly Node[], own: string): readonly Route[] {
+function computeTunnels(nodes: readonly Node[], own: string): readonly Route[] {
   const routes: Route[] = [];
   for (const node of nodes) {
     const [destination = '', via] = [node.spec?.podCIDR, addressOf(node)];

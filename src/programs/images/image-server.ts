@@ -65,7 +65,7 @@ function* serve(host: Host, server: ServerDescription, ports: readonly number[],
   );
 }
 
-export function findPage(pages: Readonly<Record<string, string>>, path: string): string | undefined {
+function findPage(pages: Readonly<Record<string, string>>, path: string): string | undefined {
   if (Object.hasOwn(pages, path)) return pages[path];
   const key = Object.keys(pages).find((each) => each.endsWith('*') && path.startsWith(each.slice(0, -1)));
   return key === undefined ? undefined : pages[key];

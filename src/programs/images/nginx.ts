@@ -54,12 +54,18 @@ function answer(host: Host, request: HttpRequest, version: string): HttpResponse
 }
 
 function errorPage(status: number, text: string, version: string): string {
-  return `<html>\n<head><title>${status} ${text}</title></head>\n<body>\n<center><h1>${status} ${text}</h1></center>\n<hr><center>nginx/${version}</center>\n</body>\n</html>\n`;
+  return (
+    `<html>\n<head><title>${status} ${text}</title></head>\n<body>\n` +
+    `<center><h1>${status} ${text}</h1></center>\n<hr><center>nginx/${version}</center>\n</body>\n</html>\n`
+  );
 }
 
 function accessLine(host: Host, request: HttpRequest, response: HttpResponse, remote: string): string {
   const client = remote.slice(0, remote.lastIndexOf(':'));
   const size = typeof response.body === 'string' ? response.body.length : 0;
   const agent = request.headers['user-agent'] ?? '-';
-  return `${client} - - [${formatTime(host.clock.wallMs())}] "${request.method} ${request.path} HTTP/1.1" ${response.status} ${size} "-" "${agent}" "-"\n`;
+  return (
+    `${client} - - [${formatTime(host.clock.wallMs())}] "${request.method} ` +
+    `${request.path} HTTP/1.1" ${response.status} ${size} "-" "${agent}" "-"\n`
+  );
 }

@@ -68,7 +68,8 @@ class Controller {
   *run(): Task<void> {
     const host = this.#host;
     host.output.write(
-      '-------------------------------------------------------------------------------\nNGINX Ingress controller\n  Release:       v1.15.1\n-------------------------------------------------------------------------------\n\n',
+      '-------------------------------------------------------------------------------\nNGINX Ingress controller\n' +
+        '  Release:       v1.15.1\n-------------------------------------------------------------------------------\n\n',
     );
     yield* waitForSync(this.#ingresses, this.#classes, this.#secrets, this.#proxy.services, this.#proxy.slices);
     const forget = (): void => void (this.#routes = undefined);
@@ -147,7 +148,9 @@ class Controller {
     const tookS = ((this.#host.clock.nowMs() - startedMs) / 1000).toFixed(3);
     const client = remote.slice(0, remote.lastIndexOf(':'));
     this.#host.output.write(
-      `${client} - - [${formatTime(this.#host.clock.wallMs())}] "${request.method} ${request.path} HTTP/1.1" ${response.status} 0 "-" "${request.headers['user-agent'] ?? '-'}" 0 ${tookS} [${route?.namespace ?? ''}-${route?.backend.service?.name ?? ''}] [] ${upstream}\n`,
+      `${client} - - [${formatTime(this.#host.clock.wallMs())}] "${request.method} ${request.path} ` +
+        `HTTP/1.1" ${response.status} 0 "-" "${request.headers['user-agent'] ?? '-'}" 0 ${tookS} ` +
+        `[${route?.namespace ?? ''}-${route?.backend.service?.name ?? ''}] [] ${upstream}\n`,
     );
     return response;
   }

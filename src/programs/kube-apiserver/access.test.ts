@@ -70,11 +70,13 @@ describe('who may grant', () => {
     const attempt = 'user "jane" (groups=["dev" "system:authenticated"]) is attempting to grant RBAC permissions not currently held:\n';
     expect(result).toEqual([
       'readers',
-      `clusterroles.rbac.authorization.k8s.io "more" is forbidden: ${attempt}{APIGroups:[""], Resources:["pods"], Verbs:["delete"]}\n{APIGroups:[""], Resources:["secrets"], Verbs:["get" "list" "delete"]}\n{NonResourceURLs:["/metrics"], Verbs:["get"]}`,
+      `clusterroles.rbac.authorization.k8s.io "more" is forbidden: ${attempt}{APIGroups:[""], Resources:["pods"], Verbs:["delete"]}\n` +
+        '{APIGroups:[""], Resources:["secrets"], Verbs:["get" "list" "delete"]}\n{NonResourceURLs:["/metrics"], Verbs:["get"]}',
       `clusterroles.rbac.authorization.k8s.io "readers" is forbidden: ${attempt}{APIGroups:[""], Resources:["pods"], Verbs:["*"]}`,
       'clusterroles.rbac.authorization.k8s.io "all" is forbidden: must have cluster-admin privileges to use the aggregationRule',
       'readers',
-      `clusterrolebindings.rbac.authorization.k8s.io "admins" is forbidden: ${attempt}{APIGroups:["*"], Resources:["*"], Verbs:["*"]}\n{NonResourceURLs:["*"], Verbs:["*"]}`,
+      'clusterrolebindings.rbac.authorization.k8s.io "admins" is forbidden: ' +
+        `${attempt}{APIGroups:["*"], Resources:["*"], Verbs:["*"]}\n{NonResourceURLs:["*"], Verbs:["*"]}`,
       'clusterroles.rbac.authorization.k8s.io "missing" not found',
     ]);
   });
@@ -134,10 +136,12 @@ describe('acting as somebody else', () => {
       extra: { scopes: ['view'] },
     });
     expect(who({ 'impersonate-user': 'bob', 'impersonate-extra-scopes': 'edit' })).toBe(
-      'userextras.authentication.k8s.io "edit" is forbidden: User "jane" cannot impersonate resource "userextras/scopes" in API group "authentication.k8s.io" at the cluster scope',
+      'userextras.authentication.k8s.io "edit" is forbidden: ' +
+        'User "jane" cannot impersonate resource "userextras/scopes" in API group "authentication.k8s.io" at the cluster scope',
     );
     expect(who({ 'impersonate-user': 'bob', 'impersonate-uid': '1' })).toBe(
-      'uids.authentication.k8s.io "1" is forbidden: User "jane" cannot impersonate resource "uids" in API group "authentication.k8s.io" at the cluster scope',
+      'uids.authentication.k8s.io "1" is forbidden: ' +
+        'User "jane" cannot impersonate resource "uids" in API group "authentication.k8s.io" at the cluster scope',
     );
     expect(who({ 'impersonate-user': 'bob', 'impersonate-group': 'dev' })).toBe(
       'groups "dev" is forbidden: User "jane" cannot impersonate resource "groups" in API group "" at the cluster scope',
@@ -150,7 +154,11 @@ describe('acting as somebody else', () => {
 
 /** `openssl req -new -newkey ed25519 -nodes -subj /O=ops/CN=jane` */
 const realRequest =
-  '-----BEGIN CERTIFICATE REQUEST-----\nMIHvMIGiAgEAMB0xDDAKBgNVBAoMA29wczENMAsGA1UEAwwEamFuZTAqMAUGAytl\ncAMhAL1S+2Rbr9w9jJYr6t3+tqcDhHW2mM9dlcCw1yPYmuNfoFIwUAYJKoZIhvcN\nAQkOMUMwQTA/BgNVHREEODA2gglhLmV4YW1wbGWHBAoAAAGHEP0AAAAAAAAAAAAA\nAAAAAAGBBWpAeC55hgpzcGlmZmU6Ly9hMAUGAytlcANBAF1Q3GvH9xO8VVNmuN7A\nqh8A2uqrh6+hyUgyAr2/mE6iy6+w+0mJamPPALkjuwFXj8Upa+33+s/ushT4Juxa\nKQA=\n-----END CERTIFICATE REQUEST-----\n';
+  '-----BEGIN CERTIFICATE REQUEST-----\nMIHvMIGiAgEAMB0xDDAKBgNVBAoMA29wczENMAsGA1UEAwwEamFuZTAqMAUGAytl\n' +
+  'cAMhAL1S+2Rbr9w9jJYr6t3+tqcDhHW2mM9dlcCw1yPYmuNfoFIwUAYJKoZIhvcN\n' +
+  'AQkOMUMwQTA/BgNVHREEODA2gglhLmV4YW1wbGWHBAoAAAGHEP0AAAAAAAAAAAAA\n' +
+  'AAAAAAGBBWpAeC55hgpzcGlmZmU6Ly9hMAUGAytlcANBAF1Q3GvH9xO8VVNmuN7A\n' +
+  'qh8A2uqrh6+hyUgyAr2/mE6iy6+w+0mJamPPALkjuwFXj8Upa+33+s/ushT4Juxa\nKQA=\n-----END CERTIFICATE REQUEST-----\n';
 const request = (name: string, spec: object = {}): Any =>
   ({
     apiVersion: 'certificates.k8s.io/v1',
@@ -190,7 +198,8 @@ describe('certificate signing requests', () => {
       'jane',
       ['dev', 'system:authenticated'],
       {},
-      'certificatesigningrequests.certificates.k8s.io "a" is forbidden: user not permitted to approve requests with signerName "kubernetes.io/kube-apiserver-client"',
+      'certificatesigningrequests.certificates.k8s.io "a" is forbidden: ' +
+        'user not permitted to approve requests with signerName "kubernetes.io/kube-apiserver-client"',
     ]);
   });
 
@@ -198,17 +207,21 @@ describe('certificate signing requests', () => {
     const { run } = startTestApiserver();
     const create = (name: string, spec: object) => run((client) => client.create(signing, '', request(name, spec)));
     expect(create('a', { request: encodeBase64('hello') })).toBe(
-      'CertificateSigningRequest.certificates.k8s.io "a" is invalid: spec.request: Invalid value: "aGVsbG8=": PEM block type must be CERTIFICATE REQUEST',
+      'CertificateSigningRequest.certificates.k8s.io "a" is invalid: spec.request: ' +
+        'Invalid value: "aGVsbG8=": PEM block type must be CERTIFICATE REQUEST',
     );
     expect(create('b', { usages: ['x'] })).toContain('spec.usages[0]: Unsupported value: "x": supported values: "any", "cert sign"');
     expect(create('c', { signerName: 'me' })).toBe(
-      'CertificateSigningRequest.certificates.k8s.io "c" is invalid: spec.signerName: Invalid value: "me": must be a fully qualified domain and path of the form "example.com/signer-name"',
+      'CertificateSigningRequest.certificates.k8s.io "c" is invalid: spec.signerName: Invalid value: ' +
+        '"me": must be a fully qualified domain and path of the form "example.com/signer-name"',
     );
     expect(create('d', { expirationSeconds: 5 })).toBe(
-      'CertificateSigningRequest.certificates.k8s.io "d" is invalid: spec.expirationSeconds: Invalid value: 5: may not specify a duration less than 600 seconds (10 minutes)',
+      'CertificateSigningRequest.certificates.k8s.io "d" is invalid: spec.expirationSeconds: ' +
+        'Invalid value: 5: may not specify a duration less than 600 seconds (10 minutes)',
     );
     expect(create('e', { request: inPem({ commonName: 'jane', organizations: ['system:masters'] }) })).toBe(
-      'certificatesigningrequests.certificates.k8s.io "e" is forbidden: use of kubernetes.io/kube-apiserver-client signer with system:masters group is not allowed',
+      'certificatesigningrequests.certificates.k8s.io "e" is forbidden: ' +
+        'use of kubernetes.io/kube-apiserver-client signer with system:masters group is not allowed',
     );
   });
 
@@ -230,7 +243,8 @@ describe('certificate signing requests', () => {
     });
     expect(result).toEqual([
       true,
-      'CertificateSigningRequest.certificates.k8s.io "a" is invalid: status.conditions: Forbidden: updates may not remove a condition of type "Approved"',
+      'CertificateSigningRequest.certificates.k8s.io "a" is invalid: status.conditions: ' +
+        'Forbidden: updates may not remove a condition of type "Approved"',
     ]);
   });
 });
@@ -278,7 +292,8 @@ describe('tokens', () => {
       };
     }) as Record<string, string>;
     expect([made['short'], made['odd']]).toEqual([
-      'TokenRequest.authentication.k8s.io "" is invalid: spec.expirationSeconds: Invalid value: 5: may not specify a duration less than 10 minutes',
+      'TokenRequest.authentication.k8s.io "" is invalid: spec.expirationSeconds: ' +
+        'Invalid value: 5: may not specify a duration less than 10 minutes',
       'cannot bind token to object of type apps/v1, Kind=Deployment',
     ]);
     expect(made['wrong']).toContain(
@@ -366,8 +381,10 @@ describe('reviews', () => {
     }, jane);
     expect(result).toEqual([
       { allowed: true, reason: 'RBAC: allowed by ClusterRoleBinding "jane" of ClusterRole "roles" to User "jane"' },
-      'SelfSubjectAccessReview.authorization.k8s.io "" is invalid: spec.resourceAttributes: Invalid value: null: exactly one of nonResourceAttributes or resourceAttributes must be specified',
-      'subjectaccessreviews.authorization.k8s.io is forbidden: User "jane" cannot create resource "subjectaccessreviews" in API group "authorization.k8s.io" at the cluster scope',
+      'SelfSubjectAccessReview.authorization.k8s.io "" is invalid: spec.resourceAttributes: ' +
+        'Invalid value: null: exactly one of nonResourceAttributes or resourceAttributes must be specified',
+      'subjectaccessreviews.authorization.k8s.io is forbidden: ' +
+        'User "jane" cannot create resource "subjectaccessreviews" in API group "authorization.k8s.io" at the cluster scope',
       true,
       'no namespace on request',
     ]);
@@ -452,14 +469,17 @@ describe('a node', () => {
       'n1',
       'nodes "n1" is forbidden: node "n1" is not allowed to modify taints',
       'nodes "n2" is forbidden: node "n1" is not allowed to modify node "n2"',
-      `nodes "n2" is forbidden: User "system:node:n1" cannot get resource "nodes" in API group "" at the cluster scope: node 'n1' cannot read 'n2', only its own Node object`,
+      'nodes "n2" is forbidden: User "system:node:n1" cannot get resource "nodes" in API group "" at the cluster scope: ' +
+        `node 'n1' cannot read 'n2', only its own Node object`,
       'mine',
-      `secrets "theirs" is forbidden: User "system:node:n1" cannot get resource "secrets" in API group "" in the namespace "default": ${none}`,
+      'secrets "theirs" is forbidden: ' +
+        `User "system:node:n1" cannot get resource "secrets" in API group "" in the namespace "default": ${none}`,
       `pods "b" is forbidden: User "system:node:n1" cannot get resource "pods" in API group "" in the namespace "default": ${none}`,
       'pods "b" is forbidden: node "n1" can only delete pods with spec.nodeName set to itself',
       'pods "b" is forbidden: node n1 can only evict pods with spec.nodeName set to itself',
       'pods "c" is forbidden: pod does not have "kubernetes.io/config.mirror" annotation, node "n1" can only create mirror pods',
-      `nodes is forbidden: User "system:node:n1" cannot list resource "nodes" in API group "" at the cluster scope: node 'n1' cannot read all nodes, only its own Node object`,
+      'nodes is forbidden: User "system:node:n1" cannot list resource "nodes" in API group "" at the cluster scope: ' +
+        `node 'n1' cannot read all nodes, only its own Node object`,
     ]);
   });
 });

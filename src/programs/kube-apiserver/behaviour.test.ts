@@ -257,10 +257,12 @@ describe('pods', () => {
       'fine',
       'spec: Invalid value: "BestEffort": Pod QOS Class may not change as a result of resizing',
       'spec.containers[0].resources.limits: Forbidden: resource limits cannot be removed',
-      '[spec.containers[0].name: Forbidden: containers may not be renamed or reordered on resize, spec.containers[1].name: Forbidden: containers may not be renamed or reordered on resize]',
+      '[spec.containers[0].name: Forbidden: containers may not be renamed or reordered on resize, spec.containers[1].name: ' +
+        'Forbidden: containers may not be renamed or reordered on resize]',
       'spec.containers: Forbidden: containers may not be added or removed on resize',
       'spec: Forbidden: only cpu and memory resources are mutable',
-      '[spec.containers[0].resources.requests: Invalid value: "30m": must be less than or equal to cpu limit of 20m, spec: Invalid value: "Guaranteed": Pod QOS Class may not change as a result of resizing]',
+      '[spec.containers[0].resources.requests: Invalid value: "30m": must be less than or equal to cpu limit of 20m, spec: ' +
+        'Invalid value: "Guaranteed": Pod QOS Class may not change as a result of resizing]',
     ]);
   });
   it('that would end before they are asked to are given a second', () => {
@@ -558,7 +560,8 @@ describe('identities', () => {
     expect(result).toEqual([
       3,
       'system:serviceaccount:default:default',
-      'secrets is forbidden: User "system:serviceaccount:default:default" cannot list resource "secrets" in API group "" in the namespace "default"',
+      'secrets is forbidden: ' +
+        'User "system:serviceaccount:default:default" cannot list resource "secrets" in API group "" in the namespace "default"',
       'Unauthorized',
     ]);
   });
@@ -587,8 +590,10 @@ describe('identities', () => {
       { tls: node },
     );
     expect(result).toEqual([
-      'secrets "other" is forbidden: User "system:node:n1" cannot get resource "secrets" in API group "" in the namespace "default": no relationship found between node \'n1\' and this object',
-      'pods is forbidden: User "system:node:n1" cannot list resource "pods" in API group "" at the cluster scope: can only list/watch pods with spec.nodeName field selector',
+      'secrets "other" is forbidden: User "system:node:n1" cannot get resource "secrets" in API ' +
+        'group "" in the namespace "default": no relationship found between node \'n1\' and this object',
+      'pods is forbidden: User "system:node:n1" cannot list resource "pods" in API group "" at the cluster scope: ' +
+        'can only list/watch pods with spec.nodeName field selector',
       1,
       'nodes "n2" is forbidden: node "n1" is not allowed to modify node "n2"',
       'pods "x" is forbidden: pod does not have "kubernetes.io/config.mirror" annotation, node "n1" can only create mirror pods',

@@ -8,11 +8,7 @@ import { parseRequestInfo } from './request-info.ts';
 import { apiserverUser } from './stages/user.ts';
 
 export class Loopback {
-  private readonly handler: ApiHandler;
-
-  constructor(handler: ApiHandler) {
-    this.handler = handler;
-  }
+  constructor(private readonly handler: ApiHandler) {}
 
   *call(method: HttpRequest['method'], path: string, body?: object): Task<unknown> {
     const request: HttpRequest = {

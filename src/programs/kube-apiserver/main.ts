@@ -1,5 +1,6 @@
 // kube-apiserver: the only component that reads and writes the cluster's state. Assembles the request stages, starts the background tasks
 // and serves.
+import { definedFields } from '../../api/meta/defined-fields.ts';
 import { NetworkError } from '../../kernel/network/network-error.ts';
 import type { ExitCode, Host, Listener, Program } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
@@ -122,10 +123,10 @@ export const createKubeApiserver = (prepare: (parts: ServerParts) => void = () =
 export const kubeApiserver = createKubeApiserver();
 
 function identity(host: Host, certFile: string | undefined, keyFile: string | undefined, caFile: string | undefined): TlsIdentity {
-  return {
-    ...(certFile === undefined || keyFile === undefined ? {} : { own: loadKeyPair(host, certFile, keyFile) }),
-    ...(caFile === undefined ? {} : { trust: loadCertificates(host, caFile) }),
-  };
+  return definedFields({
+    own: certFile === undefined || keyFile === undefined ? undefined : loadKeyPair(host, certFile, keyFile),
+    trust: caFile === undefined ? undefined : loadCertificates(host, caFile),
+  });
 }
 
 interface Server {

@@ -25,15 +25,16 @@ export function apiserverMetrics(
   host: Host,
   { startedMs, pipeline, flowControl, hub, etcd, table, version }: ServerState,
 ): readonly Family[] {
-  return [
+  const families = [
     ...processFamilies(host, startedMs),
-    ...(version === undefined ? [] : [buildFamily(version)]),
     ...requestFamilies(pipeline),
     inflightFamily(pipeline.inFlightRequests),
-    ...(flowControl === undefined ? [] : flowFamilies(flowControl, pipeline.inFlightRequests)),
     ...objectFamilies(hub, table),
     etcdFamily(etcd, table),
   ];
+  if (version !== undefined) families.push(buildFamily(version));
+  if (flowControl !== undefined) families.push(...flowFamilies(flowControl, pipeline.inFlightRequests));
+  return families;
 }
 
 // ---------------------------------------------------------------- requests

@@ -52,14 +52,12 @@ export interface RequestContext {
 }
 
 export class Pipeline {
-  private readonly parts: PipelineParts;
   private readonly host: Host;
   /** Latency in seconds of requests that were admitted or timed out in a queue. See metrics.ts. */
   readonly answered = new Histogram((bucket) => latencyBounds[bucket] ?? Infinity);
   readonly inFlightRequests = new Set<RequestContext>();
 
-  constructor(parts: PipelineParts) {
-    this.parts = parts;
+  constructor(private readonly parts: PipelineParts) {
     this.host = parts.host;
   }
 

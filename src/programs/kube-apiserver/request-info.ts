@@ -19,10 +19,7 @@ export interface RequestInfo {
 
 /** Query parameters; the first value counts. */
 export class Query {
-  private readonly pairs: HttpRequest['query'];
-  constructor(pairs: HttpRequest['query']) {
-    this.pairs = pairs;
-  }
+  constructor(private readonly pairs: HttpRequest['query']) {}
   get(name: string): string | undefined {
     for (const pair of this.pairs) if (pair[0] === name) return pair[1];
     return undefined;

@@ -1,6 +1,6 @@
 // Builds the ApiErrors of a real server, with the same messages.
 import type { FieldError } from '../../api/contract.ts';
-import { definedFields } from '../../api/meta/defined-fields.ts';
+import { definedFields, omitEmpty } from '../../api/meta/defined-fields.ts';
 import type { Status } from '../../api/meta/object.ts';
 import { ApiError } from '../../client/api-error.ts';
 
@@ -25,8 +25,7 @@ function failure(code: number, reason: string, message: string, details?: Status
 }
 
 const statusDetails = ({ group, resource }: ResourceName, name?: string): NonNullable<Status['details']> => ({
-  ...(name === undefined || name === '' ? {} : { name }),
-  ...(group === '' ? {} : { group }),
+  ...omitEmpty({ name, group }),
   kind: resource,
 });
 
@@ -89,10 +88,7 @@ export const serverTimeout = (of: ResourceName, operation: string, retryAfterSec
   );
 export const serviceUnavailable = (message: string): ApiError => failure(503, 'ServiceUnavailable', message);
 export const tooManyRequests = (message: string, retryAfterSeconds: number, causes?: NonNullable<Status['details']>['causes']): ApiError =>
-  failure(429, 'TooManyRequests', message, {
-    ...(causes === undefined ? {} : { causes }),
-    ...(retryAfterSeconds === 0 ? {} : { retryAfterSeconds }),
-  });
+  failure(429, 'TooManyRequests', message, definedFields({ causes, retryAfterSeconds: retryAfterSeconds || undefined }));
 export const expired = (message: string): ApiError => failure(410, 'Expired', message);
 export const resourceVersionTooLarge = (wanted: number, current: number): ApiError =>
   failure(504, 'Timeout', `Timeout: Too large resource version: ${wanted}, current: ${current}`, {

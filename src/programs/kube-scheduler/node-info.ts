@@ -17,7 +17,6 @@ const none: Labels = {};
 
 export class NodeInfo {
   readonly name: string;
-  node: Node;
   labels: Labels = none;
   taints: readonly Taint[] = [];
   preferNoScheduleTaints: readonly Taint[] = [];
@@ -34,9 +33,8 @@ export class NodeInfo {
   /** port -> `protocol/ip` that use it. */
   readonly usedPorts = new Map<number, string[]>();
 
-  constructor(node: Node) {
+  constructor(public node: Node) {
     this.name = node.metadata.name;
-    this.node = node;
     this.setNode(node);
   }
 

@@ -1,6 +1,7 @@
 // The scheduling loop around decide.ts: watches the cluster, takes one pod at a time from the queue, and binds it, or says why not.
 import type { Place } from '../../api/core/volume-match.ts';
 import type { Node, Pod, PodCondition } from '../../api/generated/core-v1.ts';
+import { definedFields } from '../../api/meta/defined-fields.ts';
 import { formatTime } from '../../api/meta/time.ts';
 import type { ApiClient, ResourceRef } from '../../client/contract.ts';
 import type { Host, Latch } from '../../kernel/host.ts';
@@ -24,11 +25,6 @@ const pods: ResourceRef = { group: '', version: 'v1', resource: 'pods' };
 const decisionsKept = 200;
 
 export class Scheduler {
-  private readonly host: Host;
-  private readonly client: ApiClient;
-  private readonly informers: SchedulerInformers;
-  private readonly record: Recorder;
-  private readonly name: string;
   private readonly cache = new SchedulerCache();
   private readonly queue = new SchedulingQueue();
   private readonly view: ClusterView;
@@ -40,12 +36,13 @@ export class Scheduler {
   private wakeup: Latch;
   private nextNode = 0;
 
-  constructor(host: Host, client: ApiClient, informers: SchedulerInformers, record: Recorder, name: string) {
-    this.host = host;
-    this.client = client;
-    this.informers = informers;
-    this.record = record;
-    this.name = name;
+  constructor(
+    private readonly host: Host,
+    private readonly client: ApiClient,
+    private readonly informers: SchedulerInformers,
+    private readonly record: Recorder,
+    private readonly name: string,
+  ) {
     this.wakeup = host.tasks.latch();
     this.volumes = new VolumeBinder(host, client, informers);
     this.view = {
@@ -204,7 +201,7 @@ export class Scheduler {
           : formatTime(this.host.clock.wallMs()),
     };
     const change = {
-      ...(sameCondition ? {} : { conditions: [condition] }),
+      ...definedFields({ conditions: sameCondition ? undefined : [condition] }),
       ...(nominated === (status?.nominatedNodeName ?? '') ? {} : { nominatedNodeName: nominated === '' ? null : nominated }),
     };
     try {

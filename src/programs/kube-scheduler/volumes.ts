@@ -12,6 +12,7 @@ import {
 } from '../../api/core/volume-match.ts';
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../api/generated/core-v1.ts';
 import type { StorageClass } from '../../api/generated/storage-v1.ts';
+import { definedFields } from '../../api/meta/defined-fields.ts';
 import type { ApiClient, Informer, ResourceRef } from '../../client/contract.ts';
 import { PlainError } from '../../kernel/plain-error.ts';
 import type { Host } from '../../kernel/host.ts';
@@ -46,24 +47,21 @@ export interface VolumeView {
 }
 
 /** Says why a pod's volumes could not be bound. */
-export class VolumeBindingError extends PlainError {}
+class VolumeBindingError extends PlainError {}
 
 const claimsRef: ResourceRef = { group: '', version: 'v1', resource: 'persistentvolumeclaims' };
 const volumesRef: ResourceRef = { group: '', version: 'v1', resource: 'persistentvolumes' };
 const bindTimeoutMs = 600_000;
 
 export class VolumeBinder implements VolumeView {
-  private readonly host: Host;
-  private readonly client: ApiClient;
-  private readonly informers: VolumeInformers;
   /** Volumes that a pod on its way will get, though their objects do not say so yet. */
   private readonly taken = new Set<string>();
 
-  constructor(host: Host, client: ApiClient, informers: VolumeInformers) {
-    this.host = host;
-    this.client = client;
-    this.informers = informers;
-  }
+  constructor(
+    private readonly host: Host,
+    private readonly client: ApiClient,
+    private readonly informers: VolumeInformers,
+  ) {}
 
   needs({ metadata, spec }: Pod): VolumeNeeds | string | undefined {
     const bound: string[] = [];
@@ -125,9 +123,9 @@ export class VolumeBinder implements VolumeView {
           kind: 'PersistentVolumeClaim',
           namespace: metadata.namespace ?? '',
           name: metadata.name,
-          ...(metadata.uid === undefined ? {} : { uid: metadata.uid }),
+          ...definedFields({ uid: metadata.uid }),
           apiVersion: 'v1',
-          ...(metadata.resourceVersion === undefined ? {} : { resourceVersion: metadata.resourceVersion }),
+          ...definedFields({ resourceVersion: metadata.resourceVersion }),
         };
         yield* this.client.update<PersistentVolume>(volumesRef, '', {
           ...volume,

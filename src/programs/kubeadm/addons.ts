@@ -62,7 +62,10 @@ export function addonObjects(options: AddonOptions): readonly AddonObject[] {
 }
 
 export function kubeProxy(options: AddonOptions): readonly AddonObject[] {
-  const config = `apiVersion: kubeproxy.config.k8s.io/v1alpha1\nbindAddress: 0.0.0.0\nclientConnection:\n  kubeconfig: /var/lib/kube-proxy/kubeconfig.conf\nclusterCIDR: ${options.plan.podCidr}\nkind: KubeProxyConfiguration\nmode: "${options.proxyMode}"\n`;
+  const config =
+    'apiVersion: kubeproxy.config.k8s.io/v1alpha1\nbindAddress: 0.0.0.0\nclientConnection:\n' +
+    `  kubeconfig: /var/lib/kube-proxy/kubeconfig.conf\nclusterCIDR: ${options.plan.podCidr}\n` +
+    `kind: KubeProxyConfiguration\nmode: "${options.proxyMode}"\n`;
   const kubeconfig = `apiVersion: v1
 kind: Config
 clusters:

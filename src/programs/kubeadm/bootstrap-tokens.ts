@@ -1,5 +1,6 @@
 // Bootstrap tokens: Secrets bootstrap-token-<id> in kube-system that a joining machine shows before it has a certificate.
 import { decodeBase64 } from '../../api/meta/base64.ts';
+import { definedFields } from '../../api/meta/defined-fields.ts';
 import type { ApiObject } from '../../api/meta/object.ts';
 import { formatTime, parseTime } from '../../api/meta/time.ts';
 import type { ApiClient, ResourceRef } from '../../client/contract.ts';
@@ -35,8 +36,10 @@ export function tokenSecret(token: BootstrapToken): ApiObject {
     type,
     stringData: {
       'auth-extra-groups': token.groups.join(','),
-      ...(token.description === '' ? {} : { description: token.description }),
-      ...(token.expiresMs === undefined ? {} : { expiration: formatTime(token.expiresMs) }),
+      ...definedFields({
+        description: token.description || undefined,
+        expiration: token.expiresMs === undefined ? undefined : formatTime(token.expiresMs),
+      }),
       'token-id': token.id,
       'token-secret': token.secret,
       ...Object.fromEntries(token.usages.map((usage) => [`usage-bootstrap-${usage}`, 'true'])),

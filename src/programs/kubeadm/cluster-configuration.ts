@@ -1,4 +1,5 @@
 // The ClusterConfiguration that kubeadm keeps in the ConfigMap kube-system/kubeadm-config, and the KubeletConfiguration it gives to nodes.
+import { definedFields, nonEmpty } from '../../api/meta/defined-fields.ts';
 import { parseYaml } from '../../api/yaml/parse-yaml.ts';
 import { printYaml } from '../../api/yaml/print-yaml.ts';
 import { releaseOf } from '../images/releases.ts';
@@ -11,10 +12,10 @@ export function clusterConfigurationText(plan: ClusterPlan): string {
   return printYaml({
     apiVersion: 'kubeadm.k8s.io/v1beta4',
     kind: 'ClusterConfiguration',
-    apiServer: {
-      ...(plan.extraSans.length === 0 ? {} : { certSANs: plan.extraSans }),
-      ...(plan.tokenFile ? { extraArgs: [{ name: 'token-auth-file', value: `${pkiFolder}/tokens.csv` }] } : {}),
-    },
+    apiServer: definedFields({
+      certSANs: nonEmpty(plan.extraSans),
+      extraArgs: plan.tokenFile ? [{ name: 'token-auth-file', value: `${pkiFolder}/tokens.csv` }] : undefined,
+    }),
     caCertificateValidityPeriod: '87600h0m0s',
     certificateValidityPeriod: '8760h0m0s',
     certificatesDir: pkiFolder,

@@ -41,14 +41,16 @@ const booleans = [
 const short: Readonly<Record<string, string>> = { '-f': '--force', '-y': '--yes', '-h': '--help', '-v': '--v', '-o': '--output' };
 
 export class Context {
-  readonly host: PrivilegedHost;
   readonly flags: Flags;
   /** Words that are no flags and belong to the command's arguments. */
   readonly args: readonly string[];
   readonly machine: MachineIdentity;
 
-  constructor(host: PrivilegedHost, words: readonly string[], commandWords: number) {
-    this.host = host;
+  constructor(
+    readonly host: PrivilegedHost,
+    words: readonly string[],
+    commandWords: number,
+  ) {
     this.flags = parseFlags(
       words.map((word) => short[word] ?? word),
       booleans,

@@ -18,14 +18,13 @@ export interface EtcdMember {
 }
 
 export class EtcdMembers {
-  private readonly host: Host;
-  private readonly endpoints: readonly string[];
   private readonly tls: TlsIdentity;
 
   /** `endpoints`: `ip:2379` each. Speaks as the healthcheck client whose certificate lies on every control plane machine. */
-  constructor(host: Host, endpoints: readonly string[]) {
-    this.host = host;
-    this.endpoints = endpoints;
+  constructor(
+    private readonly host: Host,
+    private readonly endpoints: readonly string[],
+  ) {
     this.tls = {
       own: loadKeyPair(host, `${pkiFolder}/etcd/healthcheck-client.crt`, `${pkiFolder}/etcd/healthcheck-client.key`),
       trust: loadCertificates(host, `${pkiFolder}/etcd/ca.crt`),

@@ -1,4 +1,5 @@
 // The manifests that kubeadm puts into /etc/kubernetes/manifests: the control plane as static pods.
+import { definedFields } from '../../api/meta/defined-fields.ts';
 import { printYaml } from '../../api/yaml/print-yaml.ts';
 import type { ClusterPlan, EtcdPlan, MachineIdentity } from './cluster-plan.ts';
 import { pkiFolder as pki } from './certificates.ts';
@@ -217,8 +218,10 @@ function manifest(component: Component, machine: MachineIdentity): object {
           imagePullPolicy: 'IfNotPresent',
           livenessProbe: probe(probes.live, { failureThreshold: 8, initialDelaySeconds: 10, periodSeconds: 10 }),
           name: component.name,
-          ...(component.ports === undefined ? {} : { ports: component.ports.map((port) => ({ ...port, protocol: 'TCP' })) }),
-          ...(probes.ready === undefined ? {} : { readinessProbe: probe(probes.ready, { failureThreshold: 3, periodSeconds: 1 }) }),
+          ...definedFields({
+            ports: component.ports?.map((port) => ({ ...port, protocol: 'TCP' })),
+            readinessProbe: probes.ready === undefined ? undefined : probe(probes.ready, { failureThreshold: 3, periodSeconds: 1 }),
+          }),
           resources: { requests: { cpu: component.cpu, ...(component.memory === undefined ? {} : { memory: component.memory }) } },
           startupProbe: probe(probes.live, { failureThreshold: 24, initialDelaySeconds: 10, periodSeconds: 10 }),
           volumeMounts: component.mounts.map((path) => ({ mountPath: path, name: volumeName(path), readOnly: path !== '/var/lib/etcd' })),

@@ -111,7 +111,9 @@ export function* downloadCertificates(context: Context, api: ApiClient, key: str
   } catch (error) {
     if (!isNotFound(error)) throw error;
     throw new Failure(
-      'error execution phase control-plane-prepare/download-certs: error downloading certs: error downloading the secret: Secret "kubeadm-certs" was not found in the "kube-system" Namespace. This Secret might have expired. Please, run `kubeadm init phase upload-certs --upload-certs` on a control plane to generate a new one',
+      'error execution phase control-plane-prepare/download-certs: error downloading certs: error downloading the secret: ' +
+        'Secret "kubeadm-certs" was not found in the "kube-system" Namespace. This Secret might have expired. ' +
+        'Please, run `kubeadm init phase upload-certs --upload-certs` on a control plane to generate a new one',
     );
   }
   const files: Record<string, string> = {};
@@ -119,7 +121,8 @@ export function* downloadCertificates(context: Context, api: ApiClient, key: str
     const text = unseal(decodeBase64(secret.data?.[dataKey(file)] ?? '') ?? '', key);
     if (text === undefined)
       throw new Failure(
-        'error execution phase control-plane-prepare/download-certs: error downloading certs: error decrypting secret data with provided key: cipher: message authentication failed',
+        'error execution phase control-plane-prepare/download-certs: error downloading certs: ' +
+          'error decrypting secret data with provided key: cipher: message authentication failed',
       );
     files[`${pkiFolder}/${file}`] = text;
   }

@@ -17,7 +17,8 @@ export interface Info {
 }
 
 export const missingResource =
-  "You must provide one or more resources by argument or filename.\nExample resource specifications include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'\n   '<resource> <name>'\n   '<resource>'";
+  'You must provide one or more resources by argument or filename.\nExample resource specifications include:\n' +
+  "   '-f rsrc.yaml'\n   '--filename=rsrc.json'\n   '<resource> <name>'\n   '<resource>'";
 
 /** The resources that the arguments name, before they are fetched. */
 export interface Wanted {
@@ -43,7 +44,8 @@ export function* resolveWanted(k: Kubectl, options: WantedOptions): Task<Wanted>
   const slashes = args.filter((arg) => arg.includes('/')).length;
   if (slashes > 0 && slashes !== args.length) {
     throw new CommandError(
-      "there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'",
+      'there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. ' +
+        "'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'",
     );
   }
   if (slashes > 0) {

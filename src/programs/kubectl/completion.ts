@@ -1,4 +1,5 @@
 // The tree of commands and flags for Tab completion, as plain data.
+import { definedFields, omitEmpty } from '../../api/meta/defined-fields.ts';
 import { globalFlags, type Command } from './command.ts';
 import { rootCommand } from './commands/root.ts';
 import type { FlagSpec } from './flags.ts';
@@ -53,9 +54,9 @@ function wordOf(command: Command, path: readonly string[]): TreeWord {
   const words = (command.commands ?? []).filter((each) => each.hidden !== true).map((each) => wordOf(each, [...path, command.name]));
   return {
     word: command.name,
-    ...(command.aliases === undefined ? {} : { aliases: command.aliases }),
+    ...definedFields({ aliases: command.aliases }),
     about: command.short,
-    ...(words.length > 0 ? { words } : {}),
+    ...omitEmpty({ words }),
     flags: (command.flags ?? []).filter((each) => each.hidden !== true).map(flagOf),
     takes,
   };

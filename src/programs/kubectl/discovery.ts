@@ -27,7 +27,8 @@ export interface Mapping {
 
 const cacheMs = 6 * 3600 * 1000;
 const accept =
-  'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList,application/json';
+  'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,application/json;' +
+  'g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList,application/json';
 
 /** `deployments.apps` */
 export function resourceName(mapping: Mapping): string {
@@ -42,13 +43,10 @@ export function apiVersionOf(mapping: Mapping): string {
 }
 
 export class Discovery {
-  private readonly k: Kubectl;
   private loaded: readonly Mapping[] | undefined;
   private fresh = false;
 
-  constructor(k: Kubectl) {
-    this.k = k;
-  }
+  constructor(private readonly k: Kubectl) {}
 
   private get cachePath(): string {
     const server = this.k.target.server.replace(/^https?:\/\//, '').replace(/[^A-Za-z0-9.-]/g, '_');

@@ -31,26 +31,19 @@ export const flag = {
 export class FlagError extends Error {}
 
 export class ParsedFlags {
-  readonly args: readonly string[];
-  /** How many of `args` came before `--`; -1 without one. */
-  readonly argsBeforeDash: number;
   /** Every flag in the order it was given, as `--record` writes them down. */
   readonly given: readonly (readonly [name: string, value: string])[];
-  private readonly specs: ReadonlyMap<string, FlagSpec>;
-  private readonly values: ReadonlyMap<string, readonly string[]>;
 
   constructor(
-    specs: ReadonlyMap<string, FlagSpec>,
-    values: ReadonlyMap<string, readonly string[]>,
-    args: readonly string[],
-    argsBeforeDash: number,
+    private readonly specs: ReadonlyMap<string, FlagSpec>,
+    private readonly values: ReadonlyMap<string, readonly string[]>,
+    readonly args: readonly string[],
+
+    /** How many of `args` came before `--`; -1 without one. */
+    readonly argsBeforeDash: number,
     given: readonly (readonly [string, string])[] = [],
   ) {
-    this.specs = specs;
-    this.values = values;
-    this.args = args;
     this.given = given;
-    this.argsBeforeDash = argsBeforeDash;
   }
 
   /** As `string`, but '' when the command has a flag of its own by that name (`create rolebinding --user`). */

@@ -2,13 +2,10 @@
 // same order.
 
 class GoSort<T> {
-  private readonly items: T[];
-  private readonly lessThan: (a: T, b: T) => boolean;
-
-  constructor(items: T[], lessThan: (a: T, b: T) => boolean) {
-    this.items = items;
-    this.lessThan = lessThan;
-  }
+  constructor(
+    private readonly items: T[],
+    private readonly lessThan: (a: T, b: T) => boolean,
+  ) {}
 
   private less(i: number, j: number): boolean {
     return this.lessThan(this.items[i] as T, this.items[j] as T);

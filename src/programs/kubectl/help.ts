@@ -45,7 +45,10 @@ function rootHelp(root: Command): string {
     if (commands.length === 0) continue;
     text += `\n${title}:\n${commands.map((each) => `  ${each.name.padEnd(16)}${each.short}\n`).join('')}`;
   }
-  return `${text}\nUsage:\n  kubectl [flags] [options]\n\nUse "kubectl <command> --help" for more information about a given command.\nUse "kubectl options" for a list of global command-line options (applies to all commands).\n`;
+  return (
+    `${text}\nUsage:\n  kubectl [flags] [options]\n\nUse "kubectl <command> --help" for more information about a given command.\n` +
+    'Use "kubectl options" for a list of global command-line options (applies to all commands).\n'
+  );
 }
 
 export function optionsText(): string {

@@ -1,5 +1,5 @@
 // The kubeconfig file: reading it as client-go's clientcmd does, and writing it back for `kubectl config`.
-import { definedFields } from '../../api/meta/defined-fields.ts';
+import { definedFields, omitEmpty } from '../../api/meta/defined-fields.ts';
 import { packageVersion } from '../images/releases.ts';
 import { decodeBase64 } from '../../api/meta/base64.ts';
 import { parseYaml, YamlError } from '../../api/yaml/parse-yaml.ts';
@@ -84,13 +84,15 @@ function parseKubeconfig(path: string, text: string): Fields {
     if (typeof value !== 'object' || Array.isArray(value)) {
       const jsonType = Array.isArray(value) ? 'array' : typeof value;
       throw new CommandError(
-        `error loading config file "${path}": couldn't get version/kind; json parse error: json: cannot unmarshal ${jsonType} into Go value of type struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }`,
+        `error loading config file "${path}": couldn't get version/kind; json parse error: json: cannot unmarshal ${jsonType} into ` +
+          'Go value of type struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }',
       );
     }
     const { apiVersion = 'v1', users } = value as { readonly apiVersion?: unknown; readonly users?: unknown };
     if (apiVersion !== 'v1')
       throw new CommandError(
-        `error loading config file "${path}": no kind "Config" is registered for version "${String(apiVersion)}" in scheme "k8s.io/client-go/tools/clientcmd/api/latest/latest.go:50"`,
+        `error loading config file "${path}": no kind "Config" is registered for version ` +
+          `"${String(apiVersion)}" in scheme "k8s.io/client-go/tools/clientcmd/api/latest/latest.go:50"`,
       );
     return Array.isArray(users) ? { ...value, users: users.map(withExecMode) } : value;
   } catch (error) {
@@ -289,25 +291,21 @@ export function resolveTarget(host: Pick<Host, 'env' | 'disk'>, flags: ParsedFla
   const server = given('server') || text(cluster['server']) || inPod?.server || 'http://localhost:8080';
   const authorityText = authority ?? (given('server') === '' ? inPod?.authority : undefined);
   const podToken = inPod === undefined ? {} : { tokenFile: inPod.tokenFile };
+  const username = given('username') || text(user['username']);
+  const basicAuth = username === '' ? {} : { username, password: given('password') || text(user['password']) };
+  const bearer = token === '' ? { ...podToken, ...omitEmpty({ tokenFile: text(user['tokenFile']) }) } : { token };
   return {
     server: (/^https?:\/\//.test(server) ? server : `http://${server}`).replace(/\/+$/, ''),
     ...definedFields({ certificateAuthority: authorityText, clientCertificate: certificate, clientKey: key }),
     insecure: flags.changed('insecure-skip-tls-verify')
       ? flags.bool('insecure-skip-tls-verify')
       : cluster['insecure-skip-tls-verify'] === true,
-    ...(token !== '' ? { token } : podToken),
-    ...(text(user['tokenFile']) === '' || token !== '' ? {} : { tokenFile: text(user['tokenFile']) }),
-    ...(given('username') || text(user['username'])
-      ? { username: given('username') || text(user['username']), password: given('password') || text(user['password']) }
-      : {}),
-    ...(given('tls-server-name') || text(cluster['tls-server-name'])
-      ? { tlsServerName: given('tls-server-name') || text(cluster['tls-server-name']) }
-      : {}),
-    ...(asUser === ''
-      ? {}
-      : {
-          impersonate: { user: asUser, groups: asGroups, ...(flags.string('as-uid') === '' ? {} : { uid: flags.string('as-uid') }), extra },
-        }),
+    ...bearer,
+    ...basicAuth,
+    ...omitEmpty({
+      tlsServerName: given('tls-server-name') || text(cluster['tls-server-name']),
+      impersonate: asUser !== '' && { user: asUser, groups: asGroups, ...omitEmpty({ uid: flags.string('as-uid') }), extra },
+    }),
     namespace: given('namespace') || text(context?.['namespace']) || inPod?.namespace || 'default',
     namespaceGiven: given('namespace') !== '',
     userAgent: `kubectl/${packageVersion(host.disk, 'kubectl')} (linux/amd64) kubernetes/terrarium`,

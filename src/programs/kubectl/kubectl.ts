@@ -62,12 +62,6 @@ export interface RequestExtras {
 export type Any = any;
 
 export class Kubectl {
-  readonly host: Host;
-  readonly flags: ParsedFlags;
-  /** `kubectl get`, for usage errors. */
-  readonly commandPath: string;
-  readonly outside: HostCapabilities;
-  private readonly connect: Connect;
   private found: Target | undefined;
   private client: ApiClient | undefined;
   private known: Discovery | undefined;
@@ -75,13 +69,14 @@ export class Kubectl {
   /** Groups whose OpenAPI document was fetched by this run. */
   readonly openapiSeen = new Map<string, unknown>();
 
-  constructor(host: Host, flags: ParsedFlags, commandPath: string, connect: Connect, outside: HostCapabilities = {}) {
-    this.host = host;
-    this.flags = flags;
-    this.commandPath = commandPath;
-    this.connect = connect;
-    this.outside = outside;
-  }
+  constructor(
+    readonly host: Host,
+    readonly flags: ParsedFlags,
+    /** `kubectl get`, for usage errors. */
+    readonly commandPath: string,
+    private readonly connect: Connect,
+    readonly outside: HostCapabilities = {},
+  ) {}
 
   out(text: string): void {
     if (text !== '') this.host.output.write(text);
@@ -127,7 +122,8 @@ export class Kubectl {
     const timeout = /^\d+$/.test(text) ? Number(text) * 1000 : parseGoDuration(text);
     if (timeout === undefined)
       throw new CommandError(
-        `Invalid timeout value. Timeout must be a single integer in seconds, or an integer followed by a corresponding time unit (e.g. 1s | 2m | 3h)`,
+        'Invalid timeout value. ' +
+          'Timeout must be a single integer in seconds, or an integer followed by a corresponding time unit (e.g. 1s | 2m | 3h)',
       );
     return timeout === 0 ? undefined : timeout;
   }
@@ -193,7 +189,8 @@ export class Kubectl {
     const tookMs = Math.round(this.host.clock.nowMs() - startedMs);
     this.klog(
       'I',
-      `round_trippers.go:632] "Response" verb="${method}" url="${this.target.server}${path}" status="${statusText(status)}" milliseconds=${tookMs}`,
+      `round_trippers.go:632] "Response" verb="${method}" url="${this.target.server}${path}" ` +
+        `status="${statusText(status)}" milliseconds=${tookMs}`,
     );
   }
 

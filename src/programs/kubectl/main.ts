@@ -19,10 +19,7 @@ function connectInWorld(host: Host, target: Target): ApiClient {
   const trust = target.insecure ? undefined : decodeCertificates(target.certificateAuthority ?? '');
   return createApiClient(host, {
     server: target.server,
-    tls: {
-      ...(certificate === undefined || privateKey === undefined ? {} : { own: { certificate, privateKey } }),
-      ...(trust === undefined ? {} : { trust }),
-    },
+    tls: definedFields({ own: certificate === undefined || privateKey === undefined ? undefined : { certificate, privateKey }, trust }),
     ...definedFields({ token: target.token, tokenFile: target.tokenFile, impersonate: target.impersonate }),
     userAgent: target.userAgent,
   });

@@ -1,6 +1,6 @@
 // How the lists of a built-in kind are merged, from the API's structure. Custom resources have none: their patches are JSON merge patches.
 import type { PatchSchema } from '../../api/meta/patch/schema.ts';
-import { findDefinition, findKindDefinition } from '../../api/meta/structure.ts';
+import { findDefinition, findKindDefinition, patchStrategiesOf } from '../../api/meta/structure.ts';
 import type { Definition, Field, Shape } from '../../api/meta/structure.ts';
 
 export function patchSchemaFor(apiVersion: string, kind: string): PatchSchema | undefined {
@@ -15,17 +15,8 @@ function ofDefinition(definition: Definition, field: Field | undefined): PatchSc
       return inner === undefined ? undefined : ofShape(inner.shape, inner);
     },
     item: () => undefined,
-    patchStrategy: strategyOf(field),
+    patchStrategy: field === undefined ? [] : patchStrategiesOf(field),
   };
-}
-
-function strategyOf(field: Field | undefined): readonly string[] {
-  if (field === undefined) return [];
-  return [
-    ...(field.patchKey === undefined ? [] : ['merge']),
-    ...(field.retainKeys ? ['retainKeys'] : []),
-    ...(field.patchReplace ? ['replace'] : []),
-  ];
 }
 
 function ofShape(shape: Shape, field: Field | undefined): PatchSchema {
@@ -36,7 +27,7 @@ function ofShape(shape: Shape, field: Field | undefined): PatchSchema {
   return {
     field: () => (shape.kind === 'map' ? ofShape(shape.values, undefined) : undefined),
     item: () => (shape.kind === 'list' ? ofShape(shape.items, undefined) : undefined),
-    patchStrategy: strategyOf(field),
-    patchMergeKey: field?.patchKey === undefined || field.patchKey === '' ? undefined : field.patchKey,
+    patchStrategy: field === undefined ? [] : patchStrategiesOf(field),
+    patchMergeKey: field?.patchKey || undefined,
   };
 }

@@ -71,11 +71,13 @@ export function* runKubectl(host: Host, args: readonly string[], connect: Connec
   try {
     if (args[0] === 'help') {
       const isKnown = command !== rootCommand || asked.length === 0;
-      host.output[isKnown ? 'write' : 'error'](
-        isKnown
-          ? helpText(command, path)
-          : `Unknown help topic [${asked.map((word) => `\`${word}\``).join(' ')}]\n${helpText(command, path).replace(/^[^]*?\n(?=\n\w[^\n]*:\n)/, '\n')}`,
-      );
+      const help = helpText(command, path);
+      if (isKnown) host.output.write(help);
+      else {
+        const topic = asked.map((word) => `\`${word}\``).join(' ');
+        const withoutIntroduction = help.replace(/^[^]*?\n(?=\n\w[^\n]*:\n)/, '\n');
+        host.output.error(`Unknown help topic [${topic}]\n${withoutIntroduction}`);
+      }
       return 0;
     }
     const pluginExitCode =

@@ -1,6 +1,6 @@
 // Builds the CRI sandbox and container configs from a pod spec.
 import type { Container, Pod } from '../../api/generated/core-v1.ts';
-import { definedFields } from '../../api/meta/defined-fields.ts';
+import { definedFields, nonEmpty, omitEmpty } from '../../api/meta/defined-fields.ts';
 import { wholeValue } from '../../api/meta/quantity.ts';
 import type { ContainerConfig, PodSandboxConfig } from '../../wire/cri.ts';
 import { hashContainer } from './actions.ts';
@@ -40,10 +40,13 @@ export function makeSandboxConfig(kubelet: Kubelet, pod: Pod, attempt: number): 
       [podUidLabel]: pod.metadata.uid ?? '',
     },
     annotations: pod.metadata.annotations ?? {},
-    ...(dns === undefined ? {} : { dns }),
-    ...(pod.spec.securityContext?.sysctls === undefined
-      ? {}
-      : { sysctls: Object.fromEntries(pod.spec.securityContext.sysctls.map(({ name: key, value }) => [key, value])) }),
+    ...definedFields({
+      dns,
+      sysctls:
+        pod.spec.securityContext?.sysctls === undefined
+          ? undefined
+          : Object.fromEntries(pod.spec.securityContext.sysctls.map(({ name: key, value }) => [key, value])),
+    }),
     portMappings,
   };
 }
@@ -99,7 +102,7 @@ export function makeContainerConfig(
     image: container.image ?? '',
     command: expanded(container.command),
     args: expanded(container.args),
-    ...(container.workingDir === undefined ? {} : { workingDir: container.workingDir }),
+    ...definedFields({ workingDir: container.workingDir }),
     env,
     mounts: owner.volumes.mountsFor(pod, container, podIP, values),
     labels: {
@@ -110,16 +113,20 @@ export function makeContainerConfig(
       [containerHashLabel]: hashContainer(container),
     },
     annotations: ports.length === 0 ? {} : { 'io.kubernetes.container.ports': JSON.stringify(ports) },
-    ...(container.tty === true ? { tty: true } : {}),
-    ...(container.stdin === true ? { stdin: true } : {}),
-    ...(container.stdinOnce === true ? { stdinOnce: true } : {}),
-    ...(container.securityContext?.privileged === true ? { privileged: true } : {}),
-    ...(container.securityContext?.capabilities?.add?.includes('NET_ADMIN') === true ? { isNetworkAdmin: true } : {}),
-    ...(pod.spec.shareProcessNamespace === true || pod.spec.hostPID === true ? { sharesPids: true } : {}),
+    ...omitEmpty({
+      tty: container.tty,
+      stdin: container.stdin,
+      stdinOnce: container.stdinOnce,
+      privileged: container.securityContext?.privileged,
+      isNetworkAdmin: container.securityContext?.capabilities?.add?.includes('NET_ADMIN'),
+      sharesPids: pod.spec.shareProcessNamespace || pod.spec.hostPID,
+    }),
     ...securityOf(pod, container),
-    ...(resources === undefined ? {} : { resources }),
-    ...(memory === undefined ? {} : { memoryLimitBytes: wholeValue(memory) }),
-    ...(container.lifecycle?.stopSignal === undefined ? {} : { stopSignal: container.lifecycle.stopSignal }),
+    ...definedFields({
+      resources,
+      memoryLimitBytes: memory === undefined ? undefined : wholeValue(memory),
+      stopSignal: container.lifecycle?.stopSignal,
+    }),
     logPath: `/var/log/pods/${namespace}_${pod.metadata.name}_${pod.metadata.uid ?? ''}/${container.name}/${attempt}.log`,
   };
 }
@@ -132,7 +139,8 @@ export function wantsNonRoot(pod: Pod, container: Container): boolean {
 /** Throws ConfigError if runAsUser or the image's user (`imageUid`) is root. */
 export function requireNonRoot(pod: Pod, container: Container, imageUid: number): void {
   const { runAsUser } = securityOf(pod, container);
-  const containerText = `(pod: "${pod.metadata.name}_${pod.metadata.namespace ?? 'default'}(${pod.metadata.uid ?? ''})", container: ${container.name})`;
+  const containerText =
+    `(pod: "${pod.metadata.name}_${pod.metadata.namespace ?? 'default'}(${pod.metadata.uid ?? ''})", container: ` + `${container.name})`;
   if (runAsUser === 0) throw new ConfigError(`container's runAsUser breaks non-root policy ${containerText}`);
   if (runAsUser === undefined && imageUid === 0)
     throw new ConfigError(`container has runAsNonRoot and image will run as root ${containerText}`);
@@ -148,10 +156,11 @@ function securityOf(
   const runAsUser = own.runAsUser ?? shared.runAsUser;
   const runAsGroup = own.runAsGroup ?? shared.runAsGroup;
   const groups = [...(shared.fsGroup === undefined ? [] : [shared.fsGroup]), ...(shared.supplementalGroups ?? [])];
-  return {
-    ...definedFields({ runAsUser, runAsGroup }),
-    ...(groups.length === 0 ? {} : { supplementalGroups: groups }),
-    ...(own.readOnlyRootFilesystem === true ? { readonlyRootfs: true } : {}),
-    ...(own.allowPrivilegeEscalation === false ? { noNewPrivs: true } : {}),
-  };
+  return definedFields({
+    runAsUser,
+    runAsGroup,
+    supplementalGroups: nonEmpty(groups),
+    readonlyRootfs: own.readOnlyRootFilesystem || undefined,
+    noNewPrivs: own.allowPrivilegeEscalation === false || undefined,
+  });
 }

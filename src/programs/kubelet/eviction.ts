@@ -167,7 +167,9 @@ export class EvictionManager {
       (a, b) => Number(excess(b) > 0) - Number(excess(a) > 0) || priority(a) - priority(b) || excess(b) - excess(a),
     );
     if (victim === undefined) return;
-    let message = `The node was low on resource: ${resource}. Threshold quantity: ${kibibytes(thresholdBytes)}, available: ${kibibytes(availableBytes)}. `;
+    let message =
+      `The node was low on resource: ${resource}. ` +
+      `Threshold quantity: ${kibibytes(thresholdBytes)}, available: ${kibibytes(availableBytes)}. `;
     for (const { name, resources } of victim.worker.pod.spec.containers) {
       const used = victim.byContainer.get(name) ?? 0;
       const request = resources?.requests?.[resource] ?? '0';

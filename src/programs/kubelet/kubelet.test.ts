@@ -13,7 +13,8 @@ describe('a kubelet and its API server', () => {
     expect(ready()).toMatchObject({
       status: 'False',
       message:
-        'container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized',
+        'container runtime network not ready: ' +
+        'NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized',
     });
     giveCidr();
     expect(ready()?.status).toBe('True');
@@ -185,7 +186,9 @@ describe('a kubelet and its API server', () => {
   it('keeps a mirror of a static pod, and makes it again when it is deleted', () => {
     const { api, world, giveCidr } = createNode({
       manifests: {
-        web: 'apiVersion: v1\nkind: Pod\nmetadata: {name: web, namespace: kube-system}\nspec:\n  hostNetwork: true\n  containers: [{name: web, image: "web:1"}]\n',
+        web:
+          'apiVersion: v1\nkind: Pod\nmetadata: {name: web, namespace: kube-system}\n' +
+          'spec:\n  hostNetwork: true\n  containers: [{name: web, image: "web:1"}]\n',
       },
     });
     giveCidr();

@@ -23,11 +23,6 @@ import { isMirrorPod, podKey } from './types.ts';
 import { EvictionManager } from './eviction.ts';
 
 export class Kubelet {
-  readonly host: PrivilegedHost;
-  readonly config: KubeletConfig;
-  readonly client: ClosableApiClient | undefined;
-  /** The API client's request counts. */
-  readonly requests: Counter;
   readonly runtime: RuntimeClient;
   readonly images: Images;
   readonly statuses: StatusManager;
@@ -43,11 +38,13 @@ export class Kubelet {
   #services: RunningInformer<Service> | undefined;
   #pods: RunningInformer<Pod> | undefined;
 
-  constructor(host: PrivilegedHost, config: KubeletConfig, client: ClosableApiClient | undefined, requests: Counter) {
-    this.host = host;
-    this.config = config;
-    this.client = client;
-    this.requests = requests;
+  constructor(
+    readonly host: PrivilegedHost,
+    readonly config: KubeletConfig,
+    readonly client: ClosableApiClient | undefined,
+    /** The API client's request counts. */
+    readonly requests: Counter,
+  ) {
     this.startedMs = host.clock.nowMs();
     this.runtime = new RuntimeClient(host);
     this.images = new Images(this);

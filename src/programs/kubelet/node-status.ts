@@ -1,5 +1,6 @@
 // Computes the node's status. Pure.
 import type { Node, NodeCondition, NodeStatus } from '../../api/generated/core-v1.ts';
+import { definedFields, nonEmpty } from '../../api/meta/defined-fields.ts';
 import { canonicalQuantity } from '../../api/meta/quantity.ts';
 import { formatTime } from '../../api/meta/time.ts';
 import type { ImageRecord } from '../../wire/cri.ts';
@@ -81,7 +82,9 @@ export function computeNodeStatus(facts: NodeFacts, old: NodeStatus | undefined)
     daemonEndpoints: { kubeletEndpoint: { Port: facts.config.port } },
     nodeInfo: {
       machineID: facts.machineId,
-      systemUUID: `${facts.machineId.slice(0, 8)}-${facts.machineId.slice(8, 12)}-${facts.machineId.slice(12, 16)}-${facts.machineId.slice(16, 20)}-${facts.machineId.slice(20)}`,
+      systemUUID:
+        `${facts.machineId.slice(0, 8)}-${facts.machineId.slice(8, 12)}-` +
+        `${facts.machineId.slice(12, 16)}-${facts.machineId.slice(16, 20)}-${facts.machineId.slice(20)}`,
       bootID: facts.bootId,
       kernelVersion: facts.config.kernelVersion,
       osImage: facts.config.osImage,
@@ -173,10 +176,7 @@ export function initialNode(facts: NodeFacts): Node {
     apiVersion: 'v1',
     kind: 'Node',
     metadata: { name: config.nodeName, labels, annotations: { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' } },
-    spec: {
-      ...(config.registerWithTaints.length === 0 ? {} : { taints: config.registerWithTaints }),
-      ...(config.providerId === undefined ? {} : { providerID: config.providerId }),
-    },
+    spec: definedFields({ taints: nonEmpty(config.registerWithTaints), providerID: config.providerId }),
     status: computeNodeStatus(facts, undefined),
   };
 }

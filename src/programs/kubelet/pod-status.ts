@@ -1,6 +1,6 @@
 // The API status of a pod, worked out from its spec and from the runtime's state. Pure.
 import type { Container, ContainerState, ContainerStatus, Pod, PodCondition, PodStatus } from '../../api/generated/core-v1.ts';
-import { definedFields } from '../../api/meta/defined-fields.ts';
+import { definedFields, nonEmpty, omitEmpty } from '../../api/meta/defined-fields.ts';
 import { formatTime, parseTime } from '../../api/meta/time.ts';
 import type { ContainerStatus as RuntimeStatus } from '../../wire/cri.ts';
 import { decideRestart } from './actions.ts';
@@ -47,20 +47,22 @@ export function computePodStatus(inputs: StatusInputs): PodStatus {
   const ip =
     pod.spec.hostNetwork === true ? inputs.hostIPs[0] : (readySandbox(runtime)?.ip ?? (old?.podIP === undefined ? undefined : old.podIP));
   const generation = pod.metadata.generation;
-  const status: PodStatus = {
-    ...(generation === undefined ? {} : { observedGeneration: generation }),
+  return definedFields({
+    observedGeneration: generation,
     phase,
     conditions: computeConditions(inputs, phase, initContainerStatuses, containerStatuses),
-    ...definedFields({ message, reason }),
-    ...(inputs.hostIPs[0] === undefined ? {} : { hostIP: inputs.hostIPs[0], hostIPs: inputs.hostIPs.map((each) => ({ ip: each })) }),
-    ...(ip === undefined || ip === '' ? {} : { podIP: ip, podIPs: [{ ip }] }),
+    message,
+    reason,
+    hostIP: inputs.hostIPs[0],
+    hostIPs: nonEmpty(inputs.hostIPs.map((each) => ({ ip: each }))),
+    podIP: ip || undefined,
+    podIPs: ip ? [{ ip }] : undefined,
     startTime: old?.startTime ?? formatTime(inputs.nowMs),
-    ...(hasInit ? { initContainerStatuses } : {}),
+    initContainerStatuses: hasInit ? initContainerStatuses : undefined,
     containerStatuses,
-    ...(ephemeral.length > 0 ? { ephemeralContainerStatuses: ephemeral } : {}),
+    ephemeralContainerStatuses: nonEmpty(ephemeral),
     qosClass: old?.qosClass ?? computeQosClass(pod),
-  };
-  return status;
+  });
 }
 
 // ---------------------------------------------------------------- containers
@@ -160,17 +162,15 @@ function computeExtras(container: Container): Partial<ContainerStatus> {
   if (cached !== undefined) return cached;
   const { requests, limits } = container.resources ?? {};
   const extras: Partial<ContainerStatus> = {
-    ...(requests === undefined ? {} : { allocatedResources: requests }),
-    ...(requests === undefined && limits === undefined ? { resources: {} } : { resources: definedFields({ limits, requests }) }),
-    ...(container.volumeMounts === undefined || container.volumeMounts.length === 0
-      ? {}
-      : {
-          volumeMounts: container.volumeMounts.map((mount) => ({
-            mountPath: mount.mountPath,
-            name: mount.name,
-            ...(mount.readOnly === true ? { readOnly: true, recursiveReadOnly: 'Disabled' } : {}),
-          })),
-        }),
+    ...definedFields({ allocatedResources: requests }),
+    resources: definedFields({ limits, requests }),
+    ...omitEmpty({
+      volumeMounts: container.volumeMounts?.map((mount) => ({
+        mountPath: mount.mountPath,
+        name: mount.name,
+        ...(mount.readOnly === true ? { readOnly: true, recursiveReadOnly: 'Disabled' } : {}),
+      })),
+    }),
   };
   extrasCache.set(container, extras);
   return extras;

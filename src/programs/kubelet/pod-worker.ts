@@ -21,14 +21,12 @@ import { PodVolumes, podFolder } from './volumes.ts';
 type Phase = 'sync' | 'terminating' | 'terminated';
 
 export class PodWorker implements PodOwner, ReportedPod {
-  pod: Pod;
   readonly uid: string;
   readonly volumes: PodVolumes;
   readonly probes: PodProbes;
   readonly resources = new PodResources();
   readonly report: PodReport;
   readonly termination: PodTermination;
-  readonly source: 'api' | 'file';
   readonly #containers: PodContainers;
   readonly #kubelet: Kubelet;
   readonly #host: PrivilegedHost;
@@ -42,12 +40,14 @@ export class PodWorker implements PodOwner, ReportedPod {
   #nextMs = Infinity;
   #isRemountDue = false;
 
-  constructor(kubelet: Kubelet, pod: Pod, source: 'api' | 'file') {
+  constructor(
+    kubelet: Kubelet,
+    public pod: Pod,
+    readonly source: 'api' | 'file',
+  ) {
     this.#kubelet = kubelet;
     this.#host = kubelet.host;
-    this.pod = pod;
     this.uid = pod.metadata.uid ?? '';
-    this.source = source;
     this.#box = kubelet.host.tasks.mailbox<true>();
     this.#ending = kubelet.host.tasks.latch();
     this.volumes = new PodVolumes(kubelet, this.uid);
@@ -267,7 +267,9 @@ export class PodWorker implements PodOwner, ReportedPod {
     }
     if (deadlineMs !== undefined) this.requeueAfter(deadlineMs);
     if (!kubelet.runtime.isNetworkReady && pod.spec.hostNetwork !== true) {
-      const message = `network is not ready: container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:${kubelet.runtime.networkMessage}`;
+      const message =
+        'network is not ready: container runtime network not ready: ' +
+        `NetworkReady=false reason:NetworkPluginNotReady message:${kubelet.runtime.networkMessage}`;
       kubelet.record(pod, 'Warning', 'NetworkNotReady', message);
       this.requeueAfter(10_000);
       return;

@@ -110,7 +110,8 @@ describe('a kubelet without an API server', () => {
     const { world, events } = createNode({
       web: pod(
         'web',
-        '  terminationGracePeriodSeconds: 5\n  containers:\n  - {name: web, image: "web:1", env: [{name: SICK_AFTER, value: "15000"}], livenessProbe: {httpGet: {port: 8080, path: /}, periodSeconds: 5}}\n',
+        '  terminationGracePeriodSeconds: 5\n  containers:\n  - {name: web, image: "web:1", env: [{name: ' +
+          'SICK_AFTER, value: "15000"}], livenessProbe: {httpGet: {port: 8080, path: /}, periodSeconds: 5}}\n',
       ),
     });
     world.run(40_000);
@@ -132,7 +133,8 @@ describe('a kubelet without an API server', () => {
     const { world, events } = createNode({
       web: pod(
         'web',
-        '  initContainers:\n  - {name: a, image: "once:1"}\n  - {name: b, image: "once:1"}\n  containers:\n  - {name: web, image: "web:1"}\n',
+        '  initContainers:\n  - {name: a, image: "once:1"}\n' +
+          '  - {name: b, image: "once:1"}\n  containers:\n  - {name: web, image: "web:1"}\n',
       ),
     });
     world.run(8000);

@@ -1,5 +1,6 @@
 // Pods from files: every YAML in the manifests folder is a pod of this node, API server or not.
 import type { Container, Pod, Probe } from '../../api/generated/core-v1.ts';
+import { definedFields } from '../../api/meta/defined-fields.ts';
 import { tryParseYaml } from '../../api/yaml/parse-yaml.ts';
 import type { Task } from '../../kernel/task.ts';
 import { digest } from '../../wire/tls-handshake.ts';
@@ -66,9 +67,11 @@ function applyDefaults(spec: Pod['spec'], nodeName: string): Pod['spec'] {
     imagePullPolicy:
       container.imagePullPolicy ??
       (/:latest$/.test(container.image ?? '') || !/:[^/]*$/.test(container.image ?? '') ? 'Always' : 'IfNotPresent'),
-    ...(container.livenessProbe === undefined ? {} : { livenessProbe: probeDefaults(container.livenessProbe) }),
-    ...(container.readinessProbe === undefined ? {} : { readinessProbe: probeDefaults(container.readinessProbe) }),
-    ...(container.startupProbe === undefined ? {} : { startupProbe: probeDefaults(container.startupProbe) }),
+    ...definedFields({
+      livenessProbe: container.livenessProbe && probeDefaults(container.livenessProbe),
+      readinessProbe: container.readinessProbe && probeDefaults(container.readinessProbe),
+      startupProbe: container.startupProbe && probeDefaults(container.startupProbe),
+    }),
   });
   return {
     ...spec,

@@ -8,6 +8,7 @@ import type {
   PersistentVolume,
   PersistentVolumeClaim,
 } from '../../api/generated/core-v1.ts';
+import { definedFields } from '../../api/meta/defined-fields.ts';
 import { wholeValue } from '../../api/meta/quantity.ts';
 import type { PrivilegedHost } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
@@ -186,7 +187,8 @@ export class PodVolumes {
       text = `# Kubernetes-managed hosts file (host network).\n${this.#host.disk.readText('/etc/hosts') ?? '127.0.0.1\tlocalhost\n'}`;
     else {
       text =
-        '# Kubernetes-managed hosts file.\n127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\nfe00::0\tip6-localnet\nfe00::0\tip6-mcastprefix\nfe00::1\tip6-allnodes\nfe00::2\tip6-allrouters\n';
+        '# Kubernetes-managed hosts file.\n127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n' +
+        'fe00::0\tip6-localnet\nfe00::0\tip6-mcastprefix\nfe00::1\tip6-allnodes\nfe00::2\tip6-allrouters\n';
       const { name } = hostnameOf(pod, this.#kubelet.config.clusterDomain);
       const domain =
         pod.spec.subdomain === undefined
@@ -255,7 +257,7 @@ export class PodVolumes {
     const gid = pod.spec.securityContext?.fsGroup;
     this.#host.disk.setAttributes(path, {
       mode: gid === undefined ? 0o777 : 0o2777,
-      ...(gid === undefined ? {} : { gid }),
+      ...definedFields({ gid }),
       ...(medium === 'Memory' ? { medium: 'tmpfs' as const, sizeBytes: this.#memoryFor(pod, sizeLimit) } : {}),
     });
     return path;
@@ -276,10 +278,7 @@ export class PodVolumes {
    */
   #mark(pod: Pod, path: string, mode: number, uid: number | undefined): void {
     const gid = pod.spec.securityContext?.fsGroup;
-    this.#host.disk.setAttributes(path, {
-      ...(gid === undefined ? { mode } : { mode: mode | 0o440, gid }),
-      ...(uid === undefined ? {} : { uid }),
-    });
+    this.#host.disk.setAttributes(path, { ...(gid === undefined ? { mode } : { mode: mode | 0o440, gid }), ...definedFields({ uid }) });
   }
 
   *#collect(pod: Pod, source: VolumeSource, files: CollectedFiles): Task<void> {

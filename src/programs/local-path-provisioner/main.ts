@@ -50,7 +50,6 @@ export const localPathProvisioner: Program = {
 };
 
 class Provisioner {
-  private readonly host: Host;
   private readonly client: ApiClient;
   private readonly name: string;
   private readonly configFile: string;
@@ -58,10 +57,12 @@ class Provisioner {
   private readonly namespace: string;
   private readonly account: string;
 
-  constructor(host: Host, args: readonly string[]) {
+  constructor(
+    private readonly host: Host,
+    args: readonly string[],
+  ) {
     const flags = parseFlags(args, ['debug']);
     const { server, tls, tokenFile, namespace } = loadInClusterConfig(host);
-    this.host = host;
     this.client = createApiClient(host, { server, tls, tokenFile, userAgent: 'local-path-provisioner' });
     this.name = flags.get('provisioner') ?? host.env['PROVISIONER_NAME'] ?? 'rancher.io/local-path';
     this.configFile = flags.get('config') ?? '/etc/config/config.json';

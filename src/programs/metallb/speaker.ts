@@ -18,7 +18,7 @@ interface Advertisement extends ApiObject {
 }
 
 /** Every speaker comes to the same result by itself: the lowest of hashes of node and address. */
-export function electNode(nodes: readonly string[], address: string): string | undefined {
+function electNode(nodes: readonly string[], address: string): string | undefined {
   const hash = (text: string): number =>
     [...text].reduce((sum, letter) => Math.imul(sum ^ letter.charCodeAt(0), 0x01000193) >>> 0, 0x811c9dc5);
   return [...nodes].sort((a, b) => hash(`${a}#${address}`) - hash(`${b}#${address}`))[0];

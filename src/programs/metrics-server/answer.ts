@@ -1,5 +1,6 @@
 // metrics.k8s.io/v1beta1: discovery, nodes and pods with what they use, as JSON and as tables.
 import type { Pod } from '../../api/generated/core-v1.ts';
+import { definedFields } from '../../api/meta/defined-fields.ts';
 import { matchesFields, parseFieldSelector } from '../../api/meta/field-selector.ts';
 import { matchesSelector, parseSelector } from '../../api/meta/labels.ts';
 import type { ApiObject } from '../../api/meta/object.ts';
@@ -137,12 +138,7 @@ function head(kind: Metrics['kind'], { metadata: { name, namespace, labels } }: 
   return {
     kind,
     apiVersion: groupVersion,
-    metadata: {
-      name,
-      ...(namespace === undefined ? {} : { namespace }),
-      creationTimestamp: formatTime(wallMs),
-      ...(labels === undefined ? {} : { labels }),
-    },
+    metadata: { name, ...definedFields({ namespace }), creationTimestamp: formatTime(wallMs), ...definedFields({ labels }) },
     timestamp: formatTime(usage.atMs),
     window: formatDuration(usage.windowMs),
   };

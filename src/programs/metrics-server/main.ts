@@ -42,16 +42,15 @@ export const metricsServer: Program = {
 };
 
 class Server {
-  private readonly host: Host;
-  private readonly flags: MetricsServerFlags;
   private readonly config: ReturnType<typeof loadInClusterConfig>;
   private readonly store: MetricStore;
   private readonly openApi: OpenApi;
   private lastRoundMs: number;
 
-  constructor(host: Host, flags: MetricsServerFlags) {
-    this.host = host;
-    this.flags = flags;
+  constructor(
+    private readonly host: Host,
+    private readonly flags: MetricsServerFlags,
+  ) {
     this.config = loadInClusterConfig(host);
     this.store = new MetricStore(flags.resolutionMs);
     this.openApi = new OpenApi(version, host.clock.wallMs());

@@ -4,14 +4,19 @@ import { type Batch, readResourceText } from './resource-text.ts';
 
 const scrape = (atMs: number, cpuSeconds: number, startedMs = 1000): Batch => {
   const labels = '{container="c",namespace="default",pod="web"}';
-  const text = `# HELP node_cpu_usage_seconds_total x\nnode_cpu_usage_seconds_total ${cpuSeconds * 2} ${atMs}\nnode_memory_working_set_bytes 2097152 ${atMs}\ncontainer_cpu_usage_seconds_total${labels} ${cpuSeconds} ${atMs}\ncontainer_memory_working_set_bytes${labels} 1048576 ${atMs}\ncontainer_start_time_seconds${labels} ${startedMs / 1000}\n`;
+  const text =
+    `# HELP node_cpu_usage_seconds_total x\nnode_cpu_usage_seconds_total ${cpuSeconds * 2} ${atMs}\n` +
+    `node_memory_working_set_bytes 2097152 ${atMs}\ncontainer_cpu_usage_seconds_total${labels} ${cpuSeconds} ${atMs}\n` +
+    `container_memory_working_set_bytes${labels} 1048576 ${atMs}\ncontainer_start_time_seconds${labels} ${startedMs / 1000}\n`;
   return readResourceText(text, 'w1', 0);
 };
 
 describe('resource text', () => {
   it('leaves out what is incomplete, and a pod with it', () => {
     const text =
-      'container_cpu_usage_seconds_total{container="a",namespace="n",pod="p"} 1 5\ncontainer_memory_working_set_bytes{container="a",namespace="n",pod="p"} 7\ncontainer_memory_working_set_bytes{container="b",namespace="n",pod="p"} 7\nnode_cpu_usage_seconds_total 1\nnonsense\n';
+      'container_cpu_usage_seconds_total{container="a",namespace="n",pod="p"} 1 5\n' +
+      'container_memory_working_set_bytes{container="a",namespace="n",pod="p"} 7\n' +
+      'container_memory_working_set_bytes{container="b",namespace="n",pod="p"} 7\nnode_cpu_usage_seconds_total 1\nnonsense\n';
     expect(readResourceText(text, 'w1', 9)).toEqual({ nodes: new Map(), pods: new Map() });
   });
 

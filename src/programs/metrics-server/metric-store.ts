@@ -15,16 +15,13 @@ const freshMs = 10_000;
 type Points = ReadonlyMap<string, Point>;
 
 export class MetricStore {
-  private readonly resolutionMs: number;
   private nodes: { readonly last: Points; readonly before: Points } = { last: new Map(), before: new Map() };
   private pods: { readonly last: ReadonlyMap<string, Points>; readonly before: ReadonlyMap<string, Points> } = {
     last: new Map(),
     before: new Map(),
   };
 
-  constructor(resolutionMs: number) {
-    this.resolutionMs = resolutionMs;
-  }
+  constructor(private readonly resolutionMs: number) {}
 
   /** Whether there is anything to serve. */
   get isReady(): boolean {

@@ -103,13 +103,14 @@ const parts = (dialect: OpenApiDialect): Schema => ({
 
 export class OpenApi {
   private readonly info: ApiInfo;
-  private readonly madeMs: number;
   private readonly documents = new Map<string, { readonly content: Schema; readonly hash: string }>();
 
   /** `release`: `v0.8.0` */
-  constructor(release: string, madeMs: number) {
+  constructor(
+    release: string,
+    private readonly madeMs: number,
+  ) {
     this.info = { title: 'Kubernetes metrics-server', version: release };
-    this.madeMs = madeMs;
   }
 
   /** undefined: it has no such document. */

@@ -17,16 +17,15 @@ const namespacesRef = { group: '', version: 'v1', resource: 'namespaces' };
 const readyMs = 10_000;
 
 export class WardleAdmission implements Admission {
-  private readonly host: Host;
-  private readonly client: ApiClient;
   private readonly namespaces: Informer;
   private readonly fischers: WatchCache;
-  private readonly disabled: readonly string[];
 
-  constructor(host: Host, client: ApiClient, watchCaches: WatchCaches, disabled: readonly string[]) {
-    this.host = host;
-    this.client = client;
-    this.disabled = disabled;
+  constructor(
+    private readonly host: Host,
+    private readonly client: ApiClient,
+    watchCaches: WatchCaches,
+    private readonly disabled: readonly string[],
+  ) {
     this.fischers = watchCaches.cache(fischersPrefix);
     this.namespaces = startInformer(host, client, namespacesRef, {
       onError: (err) => klog(host, 'E', 'reflector.go:127', 'Failed to watch *v1.Namespace', { err }),

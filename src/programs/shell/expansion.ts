@@ -28,11 +28,7 @@ interface Field {
 }
 
 export class Expansion {
-  private readonly shell: ExpansionContext;
-
-  constructor(shell: ExpansionContext) {
-    this.shell = shell;
-  }
+  constructor(private readonly shell: ExpansionContext) {}
 
   /** The words of a command. Throws ExpansionError, as all that follows. */
   *words(words: readonly Word[], streams: Streams): Task<string[]> {

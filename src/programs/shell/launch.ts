@@ -47,7 +47,7 @@ export function* runProgram(
 }
 
 /** Programs that only the container's own image holds. */
-export function programOfImage(shell: Shell, name: string): string | undefined {
+function programOfImage(shell: Shell, name: string): string | undefined {
   const facts = readImageFacts(shell.host.env);
   return facts === undefined ? undefined : findImageProgram(facts, name);
 }

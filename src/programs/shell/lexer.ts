@@ -16,16 +16,16 @@ export interface NestedScripts {
 }
 
 export class Lexer {
-  text: string;
   private position: number;
   private peeked: Token | undefined;
-  private readonly nested: NestedScripts;
   /** Here-documents whose bodies follow after this line. */
   pending: { delimiter: string; strip: boolean; quoted: boolean; fill: (word: Word) => void }[] = [];
 
-  constructor(text: string, nested: NestedScripts, position = 0) {
-    this.text = text;
-    this.nested = nested;
+  constructor(
+    public text: string,
+    private readonly nested: NestedScripts,
+    position = 0,
+  ) {
     this.position = position;
   }
 
@@ -216,11 +216,8 @@ const emptyQuotes: WordPart = { type: 'text', text: '', quoted: true };
 class WordParts {
   private readonly parts: WordPart[] = [];
   private plain = '';
-  private readonly isQuoted: boolean;
 
-  constructor(isQuoted: boolean) {
-    this.isQuoted = isQuoted;
-  }
+  constructor(private readonly isQuoted: boolean) {}
 
   add(text: string): void {
     this.plain += text;

@@ -29,11 +29,13 @@ function nestedScripts(aliases: ReadonlyMap<string, string>): NestedScripts {
 
 class Parser {
   readonly lexer: Lexer;
-  private readonly aliases: ReadonlyMap<string, string>;
 
-  constructor(text: string, aliases: ReadonlyMap<string, string>, position = 0) {
+  constructor(
+    text: string,
+    private readonly aliases: ReadonlyMap<string, string>,
+    position = 0,
+  ) {
     this.lexer = new Lexer(text, nestedScripts(aliases), position);
-    this.aliases = aliases;
   }
 
   expectEnd(): void {

@@ -39,7 +39,6 @@ export const shellSession: Program = {
 };
 
 class Session {
-  private readonly host: Host;
   private readonly shell: Shell;
   /** Typed lines that have not been read yet. */
   private readonly lines: string[] = [];
@@ -51,8 +50,7 @@ class Session {
   private ended = false;
   private readonly arrived: Mailbox<true>;
 
-  constructor(host: Host) {
-    this.host = host;
+  constructor(private readonly host: Host) {
     this.shell = new Shell(host, 'bash', applets);
     for (const [name, command] of startAliases) this.shell.aliases.set(name, command);
     const home = host.env['HOME'] ?? '/root';

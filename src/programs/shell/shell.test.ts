@@ -58,7 +58,8 @@ describe.each([true, false])('sh (may spawn: %s)', (privileged) => {
     ['echo {1..3} {a,b}c', '1 2 3 ac bc\n'],
     [
       'echo {1..9999999999}; echo {1..9999}{1..9999}; echo $?',
-      '!sh: brace expansion: failed to allocate memory for 9999999999 elements\n!sh: brace expansion: failed to allocate memory for 59994 elements\n1\n',
+      '!sh: brace expansion: failed to allocate memory for 9999999999 elements\n' +
+        '!sh: brace expansion: failed to allocate memory for 59994 elements\n1\n',
     ],
     ['x=$(false); echo $?', '1\n'],
     ['trap "echo bye" EXIT; echo hi', 'hi\nbye\n'],

@@ -25,10 +25,7 @@ export interface Job {
 export type Applets = ReadonlyMap<string, Program>;
 
 export class Shell {
-  readonly host: Host;
   readonly os: OperatingSystem | undefined;
-  readonly applets: Applets;
-  readonly name: string;
   readonly variables = new Map<string, string>();
   readonly exported = new Set<string>();
   readonly functions = new Map<string, Command>();
@@ -51,10 +48,11 @@ export class Shell {
   private nextJob = 1;
   private readonly inputRest = new Map<Mailbox<string>, string>();
 
-  constructor(host: Host, name: string, applets: Applets) {
-    this.host = host;
-    this.name = name;
-    this.applets = applets;
+  constructor(
+    readonly host: Host,
+    readonly name: string,
+    readonly applets: Applets,
+  ) {
     this.os = osOf(host);
     this.expansion = new Expansion(this);
     for (const [key, value] of Object.entries(host.env)) {

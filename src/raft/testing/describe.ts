@@ -10,8 +10,10 @@ export function describeConf(conf: ConfState): string {
 }
 
 export function describeEntry(entry: Entry): string {
-  if (entry.type === 'conf-change')
-    return `${entry.term}/${entry.index} ConfChange ${(entry.data as ConfChangeEntry).changes.map((each) => `${each.kind}:${each.member}`).join(' ') || 'leave-joint'}`;
+  if (entry.type === 'conf-change') {
+    const changes = (entry.data as ConfChangeEntry).changes.map((each) => `${each.kind}:${each.member}`);
+    return `${entry.term}/${entry.index} ConfChange ${changes.join(' ') || 'leave-joint'}`;
+  }
   return `${entry.term}/${entry.index} "${entry.data === undefined ? '' : String(entry.data)}"`;
 }
 

@@ -1,4 +1,5 @@
 // Reads the arguments of script commands: size limits and configuration changes.
+import { definedFields } from '../../api/meta/defined-fields.ts';
 import type { ConfChangeEntry } from '../confchange/conf-change.ts';
 import type { Entry } from '../message.ts';
 import type { Player } from './scene.ts';
@@ -15,11 +16,7 @@ export function byteLimits(flags: ReadonlyMap<string, string>): Player['options'
     limit('inflight-bytes'),
     limit('max-uncommitted'),
   ];
-  return {
-    ...(maxBytesPerMessage === undefined ? {} : { maxBytesPerMessage }),
-    ...(maxInflightBytes === undefined ? {} : { maxInflightBytes }),
-    ...(maxUncommittedBytes === undefined ? {} : { maxUncommittedBytes }),
-  };
+  return definedFields({ maxBytesPerMessage, maxInflightBytes, maxUncommittedBytes });
 }
 
 export function parseChange(word: string): ConfChangeEntry['changes'][number] {

@@ -86,7 +86,10 @@ export function summaryOf(object: Stored): string {
         .slice(0, 3)
         .join(', ')}`;
     case 'HorizontalPodAutoscaler':
-      return `${number(statusFields['currentReplicas'])} -> ${number(statusFields['desiredReplicas'])} (${number(want['minReplicas'] ?? 1)}..${number(want['maxReplicas'])})`;
+      return (
+        `${number(statusFields['currentReplicas'])} -> ${number(statusFields['desiredReplicas'])} ` +
+        `(${number(want['minReplicas'] ?? 1)}..${number(want['maxReplicas'])})`
+      );
     case 'PodDisruptionBudget':
       return `ALLOWED ${number(statusFields['disruptionsAllowed'])}`;
     default:

@@ -38,7 +38,8 @@ describe('a run that is kept in a file', () => {
 
     expect((await client.call('GET', `/version?${'a&'.repeat(1500)}`)).status).toBe(200);
     const upgrade = (method: string) =>
-      `${method} /api/v1/namespaces/default/pods/x/exec HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: SPDY/3.1\r\nX-Stream-Protocol-Version: v4.channel.k8s.io\r\n\r\n`;
+      `${method} /api/v1/namespaces/default/pods/x/exec HTTP/1.1\r\nHost: localhost\r\n` +
+      'Connection: Upgrade\r\nUpgrade: SPDY/3.1\r\nX-Stream-Protocol-Version: v4.channel.k8s.io\r\n\r\n';
     expect(await client.write(upgrade('PROPFIND'))).toMatch(/^HTTP\/1\.1 405 /);
     // As JSON, each of its characters is six.
     const entry = Buffer.concat([field(1, 'a'), field(2, '\u0001'.repeat(900_000))]);

@@ -152,7 +152,8 @@ describe('the proxy under requests that nobody should send', () => {
     [
       'an upgrade to nothing',
       Buffer.from(
-        'GET /api/v1/namespaces/default/pods/x/exec HTTP/1.1\r\nHost: 127.0.0.1\r\nConnection: Upgrade\r\nUpgrade: SPDY/3.1\r\nX-Stream-Protocol-Version: v4.channel.k8s.io\r\n\r\n\x80\x03\x00\x01\xff\xff\xff\xff',
+        'GET /api/v1/namespaces/default/pods/x/exec HTTP/1.1\r\nHost: 127.0.0.1\r\nConnection: Upgrade\r\n' +
+          'Upgrade: SPDY/3.1\r\nX-Stream-Protocol-Version: v4.channel.k8s.io\r\n\r\n\x80\x03\x00\x01\xff\xff\xff\xff',
       ),
     ],
   ])('goes on after %s', async (_what, bytes) => {

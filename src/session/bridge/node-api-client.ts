@@ -56,19 +56,13 @@ export function agentFor(target: NodeTarget): SecureAgent | undefined {
 /** The authentication and impersonation headers. */
 export function credentialsOf({ token, username, password, impersonate }: NodeTarget): OutgoingHttpHeaders {
   const basic = username !== undefined ? { authorization: `Basic ${Buffer.from(`${username}:${password ?? ''}`).toString('base64')}` } : {};
-  return {
-    ...(token !== undefined ? { authorization: `Bearer ${token}` } : basic),
-    ...(impersonate === undefined
-      ? {}
-      : {
-          'impersonate-user': impersonate.user,
-          ...(impersonate.groups.length > 0 ? { 'impersonate-group': [...impersonate.groups] } : {}),
-          ...(impersonate.uid === undefined ? {} : { 'impersonate-uid': impersonate.uid }),
-          ...Object.fromEntries(
-            Object.entries(impersonate.extra ?? {}).map(([name, values]) => [`impersonate-extra-${name}`, [...values]]),
-          ),
-        }),
-  };
+  const headers: Record<string, string | string[]> = token !== undefined ? { authorization: `Bearer ${token}` } : basic;
+  if (impersonate === undefined) return headers;
+  headers['impersonate-user'] = impersonate.user;
+  if (impersonate.groups.length > 0) headers['impersonate-group'] = [...impersonate.groups];
+  if (impersonate.uid !== undefined) headers['impersonate-uid'] = impersonate.uid;
+  for (const [name, values] of Object.entries(impersonate.extra ?? {})) headers[`impersonate-extra-${name}`] = [...values];
+  return headers;
 }
 
 /** The target with the token that its file holds. */
@@ -157,7 +151,8 @@ export function createNodeApiClient(target: NodeTarget): ApiClient {
           options?.timeoutMs !== undefined && error.code === 'ETIMEDOUT'
             ? new TransportError(
                 'ETIMEDOUT',
-                `${method.slice(0, 1)}${method.slice(1).toLowerCase()} "${target.server}${path}": context deadline exceeded (Client.Timeout exceeded while awaiting headers)`,
+                `${method.slice(0, 1)}${method.slice(1).toLowerCase()} "${target.server}${path}": ` +
+                  'context deadline exceeded (Client.Timeout exceeded while awaiting headers)',
               )
             : explain(error, method, path),
         ),

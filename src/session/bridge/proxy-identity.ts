@@ -39,7 +39,8 @@ export function kubeconfigText(urls: { readonly https?: string; readonly http?: 
     void contexts.push(`- name: ${name}\n  context:\n    cluster: ${cluster}\n    user: ${user}\n`);
   if (urls.https !== undefined) {
     clusters.push(
-      `- name: terrarium\n  cluster:\n    certificate-authority-data: ${base64(identity.authority.certificatePem)}\n    server: ${urls.https}\n`,
+      '- name: terrarium\n  cluster:\n' +
+        `    certificate-authority-data: ${base64(identity.authority.certificatePem)}\n    server: ${urls.https}\n`,
     );
     context('terrarium', 'terrarium', 'kubernetes-admin');
     context('terrarium-token', 'terrarium', 'kubernetes-admin-token');

@@ -157,7 +157,8 @@ function startupNotes(options: ServeOptions, replayed: Replayed | undefined, url
   if (replayed === undefined) return lines;
   const { inputs, momentMs, problems } = replayed;
   lines.push(
-    `continued ${options.stateFile ?? ''}: ${inputs} inputs, ${Math.round(momentMs / 1000)} virtual seconds; its clock goes on where it stood`,
+    `continued ${options.stateFile ?? ''}: ${inputs} inputs, ${Math.round(momentMs / 1000)} virtual seconds; ` +
+      'its clock goes on where it stood',
   );
   if (problems.length > 0)
     lines.push(
@@ -174,10 +175,10 @@ function urlsOf(host: string, opened: RunningProxy): { readonly https?: string; 
   if (isWildcard(host)) shown = '127.0.0.1';
   else if (host.includes(':')) shown = `[${host}]`;
   else shown = host;
-  return {
-    ...(opened.https === undefined ? {} : { https: `https://${shown}:${opened.https}` }),
-    ...(opened.http === undefined ? {} : { http: `http://${shown}:${opened.http}` }),
-  };
+  return definedFields({
+    https: opened.https === undefined ? undefined : `https://${shown}:${opened.https}`,
+    http: opened.http === undefined ? undefined : `http://${shown}:${opened.http}`,
+  });
 }
 
 /** Runs a new cluster until it is up, and then up to the current time. */

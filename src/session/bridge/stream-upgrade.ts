@@ -377,6 +377,7 @@ const phrases: Readonly<Record<number, string>> = {
 
 function reject(socket: Duplex, code: number, body: string, type: string): void {
   socket.end(
-    `HTTP/1.1 ${code} ${phrases[code] ?? 'Refused'}\r\ncontent-type: ${type}\r\ncontent-length: ${Buffer.byteLength(body)}\r\nconnection: close\r\n\r\n${body}`,
+    `HTTP/1.1 ${code} ${phrases[code] ?? 'Refused'}\r\ncontent-type: ${type}\r\n` +
+      `content-length: ${Buffer.byteLength(body)}\r\nconnection: close\r\n\r\n${body}`,
   );
 }

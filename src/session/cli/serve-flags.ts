@@ -106,16 +106,18 @@ export function readServeFlags(args: readonly string[]): ServeFlags | 'help' {
     preset,
     host,
     port: given.https === false ? undefined : number('port', given.port ?? defaultPort, 0, 65_535, true),
-    ...(given.http === undefined ? {} : { httpPort: number('http', given.http, 0, 65_535, true) }),
+    ...definedFields({ httpPort: given.http === undefined ? undefined : number('http', given.http, 0, 65_535, true) }),
     speed: number('speed', given.speed, 0.01, 1000, false),
     seed: number('seed', given.seed ?? '1', 0, 2 ** 31, true),
-    ...(given.nodes === undefined ? {} : { nodes: number('nodes', given.nodes, 0, 5000, true) }),
-    ...(given.apply === undefined ? {} : { apply: given.apply }),
-    ...(given.record === true ? { record: true } : {}),
-    ...(given.plain === true ? { plain: true } : {}),
-    ...definedFields({ allowedHosts: given['allow-host'], stateFile: given.state }),
-    ...(given.page === undefined ? {} : { pagePort: number('page', given.page, 0, 65_535, true) }),
-    /** Explicit choices must match the state file. */
-    ...(given.preset === undefined && given.seed === undefined && given.nodes === undefined ? {} : { chosen: true }),
+    ...definedFields({
+      nodes: given.nodes === undefined ? undefined : number('nodes', given.nodes, 0, 5000, true),
+      apply: given.apply,
+      record: given.record || undefined,
+      plain: given.plain || undefined,
+      allowedHosts: given['allow-host'],
+      stateFile: given.state,
+      pagePort: given.page === undefined ? undefined : number('page', given.page, 0, 65_535, true),
+      chosen: given.preset === undefined && given.seed === undefined && given.nodes === undefined ? undefined : true,
+    }),
   };
 }

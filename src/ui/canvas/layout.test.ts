@@ -52,7 +52,7 @@ describe('places of machines', () => {
   };
   for (const [masters, workers, members] of clusters)
     for (const [place, room] of Object.entries(rooms))
-      test(`${masters} masters, ${workers} workers${members === undefined ? '' : ', etcd apart'}, ${place}: nothing overlaps, all is inside`, () => {
+      test(`${masters} masters, ${workers} workers${members === undefined ? '' : ', etcd apart'}, ${place}: fits without overlap`, () => {
         const layout = layoutMachines(machines(masters, workers, members), room, everybody);
         const boxes = [...layout.boxes.values()];
         expect(layout.height).toBeLessThanOrEqual(Math.max(room.height, 380) + 0.01);

@@ -1,18 +1,28 @@
 // The structure of built-in kinds, as patches ask for it.
-import { definitionOf, type Definition, type Field, type Shape } from '../structure.ts';
+import { definedFields, omitEmpty } from '../defined-fields.ts';
+import { definitionOf, patchStrategiesOf, type Definition, type Field, type Shape } from '../structure.ts';
 import type { PatchSchema } from './schema.ts';
 
 /** Non-pointer structs and required lists always exist in Go, so no manager owns them as such. */
 const embeddedNames = new Set(
-  'metadata spec status template strategy updateStrategy resources jobTemplate podSelector roleRef involvedObject regarding scaleTargetRef target current loadBalancer state lastState nodeInfo backend port daemonEndpoints kubeletEndpoint preference podAffinityTerm names acceptedNames metric describedObject clientConfig priorityLevelConfiguration limitResponse'.split(
-    ' ',
-  ),
+  (
+    'metadata spec status template strategy updateStrategy resources jobTemplate podSelector roleRef involvedObject regarding ' +
+    'scaleTargetRef target current loadBalancer state lastState nodeInfo backend port daemonEndpoints kubeletEndpoint ' +
+    'preference podAffinityTerm names acceptedNames metric describedObject clientConfig priorityLevelConfiguration limitResponse'
+  ).split(' '),
 );
 const pointers = new Set([
   'core.v1.ReplicationControllerSpec.template',
   'core.v1.EphemeralVolumeSource.volumeClaimTemplate',
   'core.v1.Endpoint.targetRef',
 ]);
+
+const mapTypes: Readonly<Partial<Record<Shape['kind'], PatchSchema['mapType']>>> = {
+  map: 'granular',
+  'raw-extension': 'atomic',
+  any: 'atomic',
+  fields: 'atomic',
+};
 
 const valueTypes: Readonly<Partial<Record<Shape['kind'], PatchSchema['takes']>>> = {
   string: 'string',
@@ -69,8 +79,7 @@ function shapeSchema(shape: Shape): PatchSchema {
     takes: valueTypes[shape.kind],
     field: () => (values === undefined ? undefined : shapeSchema(values)),
     item: () => (items === undefined ? undefined : shapeSchema(items)),
-    ...(shape.kind === 'map' ? { mapType: 'granular' as const } : {}),
-    ...(shape.kind === 'raw-extension' || shape.kind === 'any' || shape.kind === 'fields' ? { mapType: 'atomic' as const } : {}),
+    ...definedFields({ mapType: mapTypes[shape.kind] }),
   };
 }
 
@@ -78,22 +87,17 @@ function fieldSchema(definition: string, field: Field): PatchSchema {
   const base = shapeSchema(field.shape);
   const path = `${definition}.${field.name}`;
   const list = field.shape.kind === 'list';
+  const listType = field.merge === 'granular' ? 'atomic' : field.merge;
+  const mapType = field.merge === 'atomic' ? 'atomic' : 'granular';
   return {
     field: (name) => base.field(name),
     declares: (name) => base.declares?.(name) === true,
     item: () => base.item(),
     takes: base.takes,
     isClosed: base.isClosed,
-    patchStrategy: [
-      ...(field.patchReplace ? ['replace'] : []),
-      ...(field.patchKey === undefined ? [] : ['merge']),
-      ...(field.retainKeys ? ['retainKeys'] : []),
-    ],
-    ...(field.patchKey ? { patchMergeKey: field.patchKey } : {}),
-    ...(list ? { listType: field.merge === 'granular' ? 'atomic' : field.merge } : {}),
-    ...(field.keys.length > 0 ? { listMapKeys: field.keys } : {}),
-    ...(field.keys.includes('protocol') ? { keyDefaults: portDefaults } : {}),
-    ...(list ? {} : { mapType: field.merge === 'atomic' ? ('atomic' as const) : ('granular' as const) }),
+    patchStrategy: patchStrategiesOf(field),
+    ...omitEmpty({ patchMergeKey: field.patchKey, listMapKeys: field.keys, keyDefaults: field.keys.includes('protocol') && portDefaults }),
+    ...(list ? { listType } : { mapType }),
     isEmbedded: list ? field.required : field.shape.kind === 'struct' && embeddedNames.has(field.name) && !pointers.has(path),
   };
 }

@@ -86,7 +86,9 @@ function placeOf(item: Json, index: number, schema: PatchSchema): Place {
   if (words.length === 0) {
     const keyList = keys.map((each) => JSON.stringify(each)).join(' ');
     return {
-      problem: `associative list with keys has an element that omits all key fields [${keyList}] (and doesn't have default values for any key fields)`,
+      problem:
+        'associative list with keys has an element that omits all key fields ' +
+        `[${keyList}] (and doesn't have default values for any key fields)`,
     };
   }
   return { path: `[${words.join(',')}]`, isKey: true };

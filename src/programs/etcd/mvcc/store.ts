@@ -41,7 +41,7 @@ export interface StoreSnapshot {
 }
 
 /** `rangeEnd` as etcd reads it: undefined is one key, '\0' is everything from the key on. */
-export function rangeBounds(rangeEnd: string | undefined): { readonly single: boolean; readonly end: string | undefined } {
+function rangeBounds(rangeEnd: string | undefined): { readonly single: boolean; readonly end: string | undefined } {
   if (rangeEnd === undefined || rangeEnd === '') return { single: true, end: undefined };
   return { single: false, end: rangeEnd === '\0' ? undefined : rangeEnd };
 }

@@ -1,5 +1,6 @@
 // `agnhost netexec`: returns its host name, the client's address or an echo over HTTP and UDP. On request it dials other servers, runs
 // commands or exits.
+import { definedFields, omitEmpty } from '../../../api/meta/defined-fields.ts';
 import type { Host, Latch } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { formatTime } from '../../../api/meta/time.ts';
@@ -145,14 +146,14 @@ function* dial(host: Host, request: HttpRequest): Task<HttpResponse> {
       errors.push(error.message);
     }
   }
-  return reply(200, JSON.stringify({ ...(errors.length > 0 ? { errors } : {}), ...(responses.length > 0 ? { responses } : {}) }));
+  return reply(200, JSON.stringify(omitEmpty({ errors, responses })));
 }
 
 function* runShell(host: Host, command: string): Task<HttpResponse> {
   let output = '';
   const child = host.spawnChild({ program: 'sh', args: ['-c', command], onOutput: (_, text) => (output += text) });
   const { code } = yield* child.wait();
-  return reply(200, JSON.stringify({ ...(code === 0 ? {} : { error: `exit status ${code}` }), ...(output === '' ? {} : { output }) }));
+  return reply(200, JSON.stringify(definedFields({ error: code === 0 ? undefined : `exit status ${code}`, output: output || undefined })));
 }
 
 function upload(host: Host, request: HttpRequest): HttpResponse {

@@ -1,6 +1,6 @@
 // `agnhost webhook`: answers admission reviews as in test/images/agnhost.
 import { encodeBase64 } from '../../../api/meta/base64.ts';
-import { definedFields } from '../../../api/meta/defined-fields.ts';
+import { definedFields, omitEmpty } from '../../../api/meta/defined-fields.ts';
 import type { Host } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
 import type { HttpRequest, HttpResponse } from '../../../wire/http.ts';
@@ -79,18 +79,15 @@ function* handle(host: Host, request: HttpRequest): Task<HttpResponse> {
   const answer = decide(question);
   const verdict = answer.allowed ? 'allowed' : `denied: ${answer.message ?? answer.reason ?? ''}`;
   host.output.write(
-    `handling request: ${request.path} ${asked.operation} ${asked.resource.resource} ${question.object?.metadata?.name ?? ''}: ${verdict}\n`,
+    `handling request: ${request.path} ${asked.operation} ${asked.resource.resource} ${question.object?.metadata?.name ?? ''}: ` +
+      `${verdict}\n`,
   );
   const response = {
     uid: asked.uid,
     allowed: answer.allowed,
-    ...(answer.message === undefined && answer.reason === undefined
-      ? {}
-      : {
-          status: definedFields({ message: answer.message, reason: answer.reason }),
-        }),
+    ...omitEmpty({ status: definedFields({ message: answer.message, reason: answer.reason }) }),
     ...(answer.patch === undefined ? {} : { patchType: 'JSONPatch', patch: encodeBase64(JSON.stringify(answer.patch)) }),
-    ...(answer.warnings === undefined ? {} : { warnings: answer.warnings }),
+    ...definedFields({ warnings: answer.warnings }),
   };
   return {
     status: 200,
@@ -135,12 +132,10 @@ const handlers: Readonly<Record<string, (question: Question) => Answer>> = {
     };
   },
   '/pods': ({ object }) => {
-    const reasons = [
-      ...(label(object) === 'webhook-disallow' ? ['the pod contains unwanted label'] : []),
-      ...(object?.spec?.containers?.some(({ name }) => name.includes('webhook-disallow')) === true
-        ? ['the pod contains unwanted container name']
-        : []),
-    ];
+    const reasons: string[] = [];
+    if (label(object) === 'webhook-disallow') reasons.push('the pod contains unwanted label');
+    if (object?.spec?.containers?.some(({ name }) => name.includes('webhook-disallow')))
+      reasons.push('the pod contains unwanted container name');
     return reasons.length === 0 ? allowed : { allowed: false, message: `${reasons.join('; ')};` };
   },
   '/pods/attach': ({ name, object }) =>

@@ -59,7 +59,8 @@ const wordpress: Program = {
         host.output.error(`PHP Warning:  mysqli_real_connect(): ${problem}\n`);
         return html(
           500,
-          '<!DOCTYPE html>\n<html>\n<head><title>Database Error</title></head>\n<body><h1>Error establishing a database connection</h1></body>\n</html>\n',
+          '<!DOCTYPE html>\n<html>\n<head><title>Database Error</title></head>\n' +
+            '<body><h1>Error establishing a database connection</h1></body>\n</html>\n',
         );
       }
       if (path === '/wp-admin/install.php')

@@ -46,7 +46,8 @@ const rabbitServer: Program = {
       host.output.write(`${formatMicroTime(host.clock.wallMs()).slice(0, 26).replace('T', ' ')}+00:00 [info] <0.9.0> ${text}\n`);
     host.usage.memoryBytes = 120_000_000;
     host.output.write(
-      `\n  ##  ##      RabbitMQ ${version}\n  ##  ##\n  ##########  Copyright (c) Broadcom Inc\n  ######  ##\n  ##########  Licensed under the MPL 2.0\n\n  Starting broker...\n`,
+      `\n  ##  ##      RabbitMQ ${version}\n  ##  ##\n  ##########  Copyright (c) Broadcom Inc\n` +
+        '  ######  ##\n  ##########  Licensed under the MPL 2.0\n\n  Starting broker...\n',
     );
     yield* host.clock.sleep(3000);
     log('started TCP listener on [::]:5672');

@@ -37,14 +37,14 @@ const noRow: Row = (name) => {
 };
 
 export class SqlEngine {
-  databases: Databases;
-  /** The database in use. */
-  current: string;
   readonly #functions: Functions;
 
-  constructor(databases: Databases, current: string, functions: Functions) {
-    this.databases = databases;
-    this.current = current;
+  constructor(
+    public databases: Databases,
+    /** The database in use. */
+    public current: string,
+    functions: Functions,
+  ) {
     this.#functions = functions;
   }
 

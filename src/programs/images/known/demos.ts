@@ -3,7 +3,8 @@ import type { KnownImage } from './known-image.ts';
 import { alpine } from './tags.ts';
 
 const echoed =
-  '\n\nHostname: {hostname}\n\nRequest Information:\n\tclient_address={remote}\n\tmethod={method}\n\treal path={path}\n\trequest_version=1.1\n\nRequest Headers:\n{headers}\n';
+  '\n\nHostname: {hostname}\n\nRequest Information:\n\tclient_address={remote}\n' +
+  '\tmethod={method}\n\treal path={path}\n\trequest_version=1.1\n\nRequest Headers:\n{headers}\n';
 const whoami =
   'Hostname: {hostname}\nIP: 127.0.0.1\nIP: {address}\nRemoteAddr: {remote}\n{method} {path} HTTP/1.1\nHost: {host}\n{headers}\n';
 const helloApp = (number: string): string => `Hello, world!\nVersion: ${number}.0.0\nHostname: {hostname}\n`;
@@ -49,7 +50,9 @@ export const demos: readonly KnownImage[] = [
       ports: [8000],
       log: ['httpd started'],
       pages: {
-        '/*': '<xmp>\nHello World\n\n\n                                       ##         .\n                                 ## ## ##        ==\n</xmp>\n',
+        '/*':
+          '<xmp>\nHello World\n\n\n                                       ##         .\n' +
+          '                                 ## ## ##        ==\n</xmp>\n',
       },
     },
   },

@@ -15,15 +15,16 @@ function exists(text: string): string {
 
 describe('images', () => {
   it.each(
-    `nginx nginx:1.25.3 nginx:1.27-alpine nginx:stable-alpine3.20-slim nginx:1.14.2 httpd:2.4-alpine redis:6.2 redis:7.2.4-bookworm redis:alpine postgres:15-alpine postgres:13.4
-    mysql:5.7 mysql:8.0.36 mariadb:10.11 mongo:4.4 mongo:7.0-jammy rabbitmq:3-management rabbitmq:3.13-management-alpine memcached:1.6-alpine wordpress:6.2.1-apache
-    wordpress:php8.3-fpm node:20-alpine node:lts-slim python:3.12 python:3.9-slim-bullseye golang:1.22 ruby:3.3 php:8.2-apache openjdk:17-jdk-slim eclipse-temurin:21-jre-alpine
-    perl:5.34.0 busybox busybox:1.28.4 busybox:1.36 alpine:3.20.3 ubuntu:22.04 ubuntu:jammy debian:12-slim debian:bookworm centos:7 fedora:40 hello-world traefik:v3.0 haproxy:2.9
-    tomcat:9-jdk17 caddy:2 nats:2.10 jenkins/jenkins:lts grafana/grafana:11.1.0 prom/prometheus:v2.53.0 elasticsearch:8.15.0 kibana:8.15.0 fluent/fluent-bit:3.1
-    registry:2 adminer phpmyadmin zookeeper:3.9 curlimages/curl:8.10.1 hashicorp/http-echo:1.0 traefik/whoami:v1.10 registry.k8s.io/nginx-slim:0.24
-    registry.k8s.io/kube-state-metrics/kube-state-metrics:v2.13.0 quay.io/prometheus/prometheus:v3.0.0 registry.k8s.io/ingress-nginx/controller:v1.11.2`.split(
-      /\s+/,
-    ),
+    `nginx nginx:1.25.3 nginx:1.27-alpine nginx:stable-alpine3.20-slim nginx:1.14.2 httpd:2.4-alpine redis:6.2
+  redis:7.2.4-bookworm redis:alpine postgres:15-alpine postgres:13.4 mysql:5.7 mysql:8.0.36 mariadb:10.11 mongo:4.4
+  mongo:7.0-jammy rabbitmq:3-management rabbitmq:3.13-management-alpine memcached:1.6-alpine wordpress:6.2.1-apache
+  wordpress:php8.3-fpm node:20-alpine node:lts-slim python:3.12 python:3.9-slim-bullseye golang:1.22 ruby:3.3 php:8.2-apache
+  openjdk:17-jdk-slim eclipse-temurin:21-jre-alpine perl:5.34.0 busybox busybox:1.28.4 busybox:1.36 alpine:3.20.3 ubuntu:22.04
+  ubuntu:jammy debian:12-slim debian:bookworm centos:7 fedora:40 hello-world traefik:v3.0 haproxy:2.9 tomcat:9-jdk17 caddy:2
+  nats:2.10 jenkins/jenkins:lts grafana/grafana:11.1.0 prom/prometheus:v2.53.0 elasticsearch:8.15.0 kibana:8.15.0
+  fluent/fluent-bit:3.1 registry:2 adminer phpmyadmin zookeeper:3.9 curlimages/curl:8.10.1 hashicorp/http-echo:1.0
+  traefik/whoami:v1.10 registry.k8s.io/nginx-slim:0.24 registry.k8s.io/kube-state-metrics/kube-state-metrics:v2.13.0
+  quay.io/prometheus/prometheus:v3.0.0 registry.k8s.io/ingress-nginx/controller:v1.11.2`.split(/\s+/),
   )('%s is there', (image) => expect(exists(image)).toBe('known'));
 
   it.each([

@@ -18,21 +18,24 @@ export const knownImages: ReadonlyMap<string, KnownImage> = new Map(
  * a mistake.
  */
 const otherOfficialNames = new Set(
-  `aerospike alt amazoncorretto api-firewall arangodb archlinux backdrop bonita cassandra celery chronograf cirros clearlinux clefos clickhouse clojure composer
-  consul convertigo couchbase couchdb crate crux dart django docker eclipse-mosquitto eggdrop elixir emqx erlang express-gateway flink friendica gazebo gcc
-  geonetwork glassfish gradle groovy haskell haxe hitch hylang ibm-semeru-runtimes ibmjava influxdb iojs irssi java jenkins jetty jobber jruby julia kaazing-gateway
-  kapacitor known kong krakend lightstreamer liquibase mageia matomo mediawiki mono monica nats-streaming neo4j neurodebian notary nuxeo odoo open-liberty
-  opensuse oraclelinux orientdb owncloud percona photon php-zendserver piwik plone postfixadmin pypy r-base rails rakudo-star rapidoid redmine rethinkdb rocket.chat
-  ros sapmachine scratch sentry silverpeas sl solr sonarqube sourcemage spark spiped storm swarm swift swipl teamspeak telegraf thrift tomee unit varnish vault
+  `aerospike alt amazoncorretto api-firewall arangodb archlinux backdrop bonita cassandra celery chronograf cirros
+  clearlinux clefos clickhouse clojure composer consul convertigo couchbase couchdb crate crux dart django docker
+  eclipse-mosquitto eggdrop elixir emqx erlang express-gateway flink friendica gazebo gcc geonetwork glassfish gradle groovy
+  haskell haxe hitch hylang ibm-semeru-runtimes ibmjava influxdb iojs irssi java jenkins jetty jobber jruby julia
+  kaazing-gateway kapacitor known kong krakend lightstreamer liquibase mageia matomo mediawiki mono monica nats-streaming neo4j
+  neurodebian notary nuxeo odoo open-liberty opensuse oraclelinux orientdb owncloud percona photon php-zendserver piwik plone
+  postfixadmin pypy r-base rails rakudo-star rapidoid redmine rethinkdb rocket.chat ros sapmachine scratch sentry silverpeas sl
+  solr sonarqube sourcemage spark spiped storm swarm swift swipl teamspeak telegraf thrift tomee unit varnish vault
   websphere-liberty xwiki yourls znc`.split(/\s+/),
 );
 
 /** Projects with a folder of their own at Kubernetes' registry, and single images at its top. */
 const kubernetesFolders = new Set(
-  `addon-manager agent-sandbox artifact-promoter autoscaling bom boskos build-image capi-ipam-ic capi-openstack capi-operator cloud-controller-manager
-  cloud-provider-gcp cloud-provider-ibm cloud-provider-kind cloud-provider-vsphere cluster-api cluster-api-aws cluster-api-azure cluster-api-gcp
-  cluster-api-helm cpa csi-secrets-store descheduler dns dra-driver-cpu dra-example-driver etcd-manager etcdadm external-dns gateway-api
-  gateway-api-inference-extension git-sync ingress-nginx jobset kas-network-proxy kops kube-state-metrics kueue lws metrics-server nfd node-problem-detector
+  `addon-manager agent-sandbox artifact-promoter autoscaling bom boskos build-image capi-ipam-ic capi-openstack
+  capi-operator cloud-controller-manager cloud-provider-gcp cloud-provider-ibm cloud-provider-kind cloud-provider-vsphere
+  cluster-api cluster-api-aws cluster-api-azure cluster-api-gcp cluster-api-helm cpa csi-secrets-store descheduler dns
+  dra-driver-cpu dra-example-driver etcd-manager etcdadm external-dns gateway-api gateway-api-inference-extension git-sync
+  ingress-nginx jobset kas-network-proxy kops kube-state-metrics kueue lws metrics-server nfd node-problem-detector
   prometheus-adapter provider-aws provider-os sig-storage security-profiles-operator kustomize kwok networking`.split(/\s+/),
 );
 
@@ -59,7 +62,7 @@ function isMistyped(repository: string): boolean {
 }
 
 /** Short names, and those that differ in a number alone, do not count as typos. */
-export function differsByOneLetter(one: string, other: string): boolean {
+function differsByOneLetter(one: string, other: string): boolean {
   if (Math.min(one.length, other.length) < 5 || Math.abs(one.length - other.length) > 1) return false;
   let start = 0;
   while (start < one.length && one[start] === other[start]) start++;

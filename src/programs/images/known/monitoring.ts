@@ -115,7 +115,9 @@ export const monitoring: readonly KnownImage[] = [
       ports: [9200, 9300],
       log: ['{"@timestamp":"{time}","log.level":"INFO","message":"started {{hostname}}","elasticsearch.node.name":"{hostname}"}'],
       pages: {
-        '/': '{\n  "name" : "{hostname}",\n  "cluster_name" : "docker-cluster",\n  "version" : { "number" : "{version}" },\n  "tagline" : "You Know, for Search"\n}\n',
+        '/':
+          '{\n  "name" : "{hostname}",\n  "cluster_name" : "docker-cluster",\n' +
+          '  "version" : { "number" : "{version}" },\n  "tagline" : "You Know, for Search"\n}\n',
         '/_cluster/health*': '{"cluster_name":"docker-cluster","status":"green","number_of_nodes":1}',
       },
     },

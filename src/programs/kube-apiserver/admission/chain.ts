@@ -57,16 +57,17 @@ export class AdmissionChain implements Admission {
   private readonly plugins: readonly AdmissionPlugin[];
   private readonly mutating: readonly AdmissionPlugin[];
   private readonly validating: readonly AdmissionPlugin[];
-  private readonly shared: Shared;
 
-  constructor(config: Config, shared: Shared) {
+  constructor(
+    config: Config,
+    private readonly shared: Shared,
+  ) {
     this.plugins = ordered.filter(
       (plugin) =>
         (!offByDefault.has(plugin.name) || config.enabledPlugins.includes(plugin.name)) && !config.disabledPlugins.includes(plugin.name),
     );
     this.mutating = this.plugins.filter((plugin) => plugin.mutate !== undefined || plugin.mutateSlowly !== undefined);
     this.validating = this.plugins.filter((plugin) => plugin.validate !== undefined || plugin.validateSlowly !== undefined);
-    this.shared = shared;
   }
 
   /** Collections that plugins read, to be filled before the server is ready. */

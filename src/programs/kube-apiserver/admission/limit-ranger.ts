@@ -1,6 +1,7 @@
 // LimitRanger: a namespace's LimitRanges give containers default requests and limits, and bound them.
 import { podResources } from '../../../api/core/quota-usage.ts';
 import type { PodSpec, Container } from '../../../api/generated/core-v1.ts';
+import { omitEmpty } from '../../../api/meta/defined-fields.ts';
 import { canonicalQuantity, compareQuantity, formatQuantity, quantityOf, type ResourceList } from '../../../api/meta/quantity.ts';
 import { forbidden } from '../status.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
@@ -90,11 +91,7 @@ function completeContainer(container: Container, item: LimitItem, kind: string, 
   if (setLimits.length > 0) notes.push(`${setLimits.sort().join(', ')} limit for ${kind} ${container.name}`);
   return {
     ...container,
-    resources: {
-      ...container.resources,
-      ...(Object.keys(limits).length > 0 ? { limits } : {}),
-      ...(Object.keys(requests).length > 0 ? { requests } : {}),
-    },
+    resources: { ...container.resources, ...omitEmpty({ limits, requests }) },
   };
 }
 

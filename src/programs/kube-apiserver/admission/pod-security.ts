@@ -179,15 +179,11 @@ function podWarnings(namespace: string, enforce: LevelVersion, pods: readonly St
       return `${[...names].sort()[0] as string}${otherPods}: ${reason}`;
     })
     .sort();
-  return [
-    ...(pods.length > maxPods
-      ? [`new PodSecurity enforce level only checked against the first ${maxPods} of ${pods.length} existing pods`]
-      : []),
-    ...(lines.length > 0
-      ? [
-          `existing pods in namespace ${JSON.stringify(namespace)} violate the new PodSecurity enforce level ${JSON.stringify(levelText(enforce))}`,
-        ]
-      : []),
-    ...lines,
-  ];
+  const level = JSON.stringify(levelText(enforce));
+  const warnings: string[] = [];
+  if (pods.length > maxPods)
+    warnings.push('new PodSecurity enforce level only checked against ' + `the first ${maxPods} of ${pods.length} existing pods`);
+  if (lines.length > 0)
+    warnings.push(`existing pods in namespace ${JSON.stringify(namespace)} ` + `violate the new PodSecurity enforce level ${level}`);
+  return [...warnings, ...lines];
 }

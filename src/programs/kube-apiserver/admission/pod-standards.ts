@@ -67,8 +67,11 @@ const unique = (values: readonly string[]): readonly string[] => [...new Set(val
 const namesOf = (pod: Subject, test: (container: Container) => boolean): readonly string[] =>
   pod.containers.filter(test).map(({ name }) => name);
 /** `pod and container "a"` */
-const setters = (pod: boolean, names: readonly string[]): string =>
-  [...(pod ? ['pod'] : []), ...(names.length > 0 ? [containersText(names)] : [])].join(' and ');
+function setters(pod: boolean, names: readonly string[]): string {
+  const parts = pod ? ['pod'] : [];
+  if (names.length > 0) parts.push(containersText(names));
+  return parts.join(' and ');
+}
 
 // ---------------------------------------------------------------- baseline
 
@@ -175,11 +178,10 @@ const seLinuxOptions: Check = (pod) => {
   if (!odd(pod.security) && bad.length === 0) return undefined;
   const all = [pod.security, ...pod.containers.map(securityOf)].map(optionsOf);
   const types = unique(all.map(({ type }) => type).filter((type) => !allowed.includes(type)));
-  const parts = [
-    ...(types.length > 0 ? [`${plural('type', types.length)} ${quoted(types)}`] : []),
-    ...(all.some(({ user }) => user) ? ['user may not be set'] : []),
-    ...(all.some(({ role }) => role) ? ['role may not be set'] : []),
-  ];
+  const parts: string[] = [];
+  if (types.length > 0) parts.push(`${plural('type', types.length)} ${quoted(types)}`);
+  if (all.some(({ user }) => user)) parts.push('user may not be set');
+  if (all.some(({ role }) => role)) parts.push('role may not be set');
   return {
     reason: 'seLinuxOptions',
     detail: `${setters(odd(pod.security), bad)} set forbidden securityContext.seLinuxOptions: ${parts.join('; ')}`,
@@ -250,9 +252,9 @@ const usualCapabilities = new Set([
 
 function addedBeyond(pod: Subject, allowed: (capability: string) => boolean): string | undefined {
   const bad = namesOf(pod, (container) => added(container).some((each) => !allowed(each)));
-  return bad.length === 0
-    ? undefined
-    : `${containersText(bad)} must not include ${quoted(unique(pod.containers.flatMap(added).filter((each) => !allowed(each))))} in securityContext.capabilities.add`;
+  if (bad.length === 0) return undefined;
+  const forbidden = unique(pod.containers.flatMap(added).filter((each) => !allowed(each)));
+  return `${containersText(bad)} must not include ${quoted(forbidden)} in securityContext.capabilities.add`;
 }
 
 const capabilitiesBaseline: Check = (pod) => {
@@ -302,10 +304,9 @@ const capabilitiesRestricted: Check = (pod) => {
     (container) => !((fieldsOf(securityOf(container)['capabilities'])['drop'] ?? []) as readonly string[]).includes('ALL'),
   );
   const extra = addedBeyond(pod, (capability) => capability === 'NET_BIND_SERVICE');
-  const parts = [
-    ...(withoutDropAll.length > 0 ? [`${containersText(withoutDropAll)} must set securityContext.capabilities.drop=["ALL"]`] : []),
-    ...(extra === undefined ? [] : [extra]),
-  ];
+  const parts: string[] = [];
+  if (withoutDropAll.length > 0) parts.push(`${containersText(withoutDropAll)} must set securityContext.capabilities.drop=["ALL"]`);
+  if (extra !== undefined) parts.push(extra);
   return parts.length === 0 ? undefined : { reason: 'unrestricted capabilities', detail: parts.join('; ') };
 };
 

@@ -1,4 +1,5 @@
 // ServiceAccount: every pod has an account; its token, the cluster's CA and the namespace are mounted as one projected volume.
+import { definedFields } from '../../../api/meta/defined-fields.ts';
 import { randomSuffix } from '../../../api/meta/names.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { forbidden } from '../status.ts';
@@ -111,8 +112,8 @@ function addVolume(spec: Fields, name: string, isNew: boolean): Fields {
     },
   };
   return {
-    ...(isNew ? { volumes: [...((spec['volumes'] ?? []) as readonly Fields[]), volume] } : {}),
+    ...definedFields({ volumes: isNew ? [...((spec['volumes'] ?? []) as readonly Fields[]), volume] : undefined }),
     containers: containersOf(spec, 'containers').map(mount),
-    ...(hasItems(spec['initContainers']) ? { initContainers: containersOf(spec, 'initContainers').map(mount) } : {}),
+    ...definedFields({ initContainers: hasItems(spec['initContainers']) ? containersOf(spec, 'initContainers').map(mount) : undefined }),
   };
 }

@@ -23,15 +23,11 @@ const asAggregator = { accept: 'application/json', 'x-remote-user': 'system:aggr
 type Verdict = Omit<Condition, 'type'>;
 
 export class AvailabilityController {
-  private readonly host: Host;
-  private readonly services: RemoteServices;
-  private readonly loopback: Loopback;
-
-  constructor(host: Host, services: RemoteServices, loopback: Loopback) {
-    this.host = host;
-    this.services = services;
-    this.loopback = loopback;
-  }
+  constructor(
+    private readonly host: Host,
+    private readonly services: RemoteServices,
+    private readonly loopback: Loopback,
+  ) {}
 
   *run(): Task<void> {
     let seen = -1;
@@ -104,7 +100,9 @@ export class AvailabilityController {
       : {
           status: 'False',
           reason: 'MissingEndpoints',
-          message: `endpointslices for service/${name} in ${JSON.stringify(namespace)} have no addresses with port name ${JSON.stringify(wanted.name ?? '')}`,
+          message:
+            `endpointslices for service/${name} in ${JSON.stringify(namespace)} ` +
+            `have no addresses with port name ${JSON.stringify(wanted.name ?? '')}`,
         };
   }
 

@@ -16,11 +16,7 @@ const documents = '/openapi/v3/';
 const own = /^(authorization|impersonate-.*|x-remote-.*|connection)$/i;
 
 export class AggregationProxy {
-  private readonly services: RemoteServices;
-
-  constructor(services: RemoteServices) {
-    this.services = services;
-  }
+  constructor(private readonly services: RemoteServices) {}
 
   private serviceFor(path: string): APIService | undefined {
     const match = groupPath.exec(path);

@@ -2,6 +2,7 @@
 import type { APIService } from '../../../api/generated/apiregistration-v1.ts';
 import { isConditionTrue } from '../../../api/meta/conditions.ts';
 import { decodeBase64 } from '../../../api/meta/base64.ts';
+import { definedFields } from '../../../api/meta/defined-fields.ts';
 import type { Host, Mailbox } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { HttpClient } from '../../../wire/http-client.ts';
@@ -38,10 +39,6 @@ interface Place {
 }
 
 export class RemoteServices {
-  private readonly host: Host;
-  private readonly table: ResourceTable;
-  private readonly watchCaches: WatchCaches;
-  private readonly identity: TlsIdentity;
   private readonly clients = new Map<string, HttpClient>();
   private readonly resources = new Map<string, unknown>();
   private readonly openApis = new Map<string, RemoteOpenApi>();
@@ -50,11 +47,12 @@ export class RemoteServices {
   /** Incremented when the remote discovery data may have changed. */
   generation = 0;
 
-  constructor(host: Host, table: ResourceTable, watchCaches: WatchCaches, identity: TlsIdentity) {
-    this.host = host;
-    this.table = table;
-    this.watchCaches = watchCaches;
-    this.identity = identity;
+  constructor(
+    private readonly host: Host,
+    private readonly table: ResourceTable,
+    private readonly watchCaches: WatchCaches,
+    private readonly identity: TlsIdentity,
+  ) {
     this.changes = host.tasks.mailbox<true>();
     watchCaches.cache(apiServicesPrefix).onChange(() => {
       this.generation++;
@@ -155,10 +153,10 @@ export class RemoteServices {
     const key = `${target} ${namespace}/${name} ${bundle ?? 'any'}`;
     let client = this.clients.get(key);
     if (client === undefined) {
-      const tls: TlsIdentity = {
-        ...(this.identity.own === undefined ? {} : { own: this.identity.own }),
-        ...(bundle === undefined ? {} : { trust: decodeCertificates(decodeBase64(bundle) ?? '') }),
-      };
+      const tls: TlsIdentity = definedFields({
+        own: this.identity.own,
+        trust: bundle === undefined ? undefined : decodeCertificates(decodeBase64(bundle) ?? ''),
+      });
       client = new HttpClient(this.host, target, { family: 'data', tls, serverName: `${name}.${namespace}.svc`, dialTimeoutMs: 5000 });
       this.clients.set(key, client);
     }

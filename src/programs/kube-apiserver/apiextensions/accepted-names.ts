@@ -1,6 +1,7 @@
 // Decides a CRD's accepted names. Within a group, each resource name and kind belongs to one CRD.
 import type { CustomResourceDefinition, CustomResourceDefinitionNames } from '../../../api/generated/apiextensions-v1.ts';
 import type { Condition } from '../../../api/meta/conditions.ts';
+import { omitEmpty } from '../../../api/meta/defined-fields.ts';
 
 export interface NamesVerdict {
   readonly accepted: CustomResourceDefinitionNames;
@@ -49,10 +50,10 @@ export function decideNames(definition: CustomResourceDefinition, others: readon
     accepted = {
       plural: wanted.plural,
       singular,
-      ...(shortNames.length === 0 ? {} : { shortNames }),
+      ...omitEmpty({ shortNames }),
       kind: wanted.kind,
       listKind,
-      ...(wanted.categories === undefined || wanted.categories.length === 0 ? {} : { categories: wanted.categories }),
+      ...omitEmpty({ categories: wanted.categories }),
     };
     condition = { type: 'NamesAccepted', status: 'True', reason: 'NoConflicts', message: 'no conflicts found' };
   }

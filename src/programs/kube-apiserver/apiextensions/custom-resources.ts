@@ -24,18 +24,16 @@ export const hasCondition = (definition: CustomResourceDefinition, type: string)
   definition.status?.conditions?.some((each) => each.type === type && each.status === 'True') === true;
 
 export class CustomResources {
-  private readonly host: Host;
-  private readonly table: ResourceTable;
   private readonly cache: WatchCache;
   private readonly served = new Map<string, Served>();
   private readonly listeners: ((name: string) => void)[] = [];
   private readonly caller: WebhookCaller;
-  private readonly watchCaches: WatchCaches;
 
-  constructor(host: Host, table: ResourceTable, watchCaches: WatchCaches) {
-    this.host = host;
-    this.table = table;
-    this.watchCaches = watchCaches;
+  constructor(
+    private readonly host: Host,
+    private readonly table: ResourceTable,
+    private readonly watchCaches: WatchCaches,
+  ) {
     this.caller = new WebhookCaller(host, watchCaches);
     this.cache = watchCaches.cache(definitionsPrefix);
     this.cache.onChange((key) => (key === undefined ? this.all() : this.changed(key.slice(key.lastIndexOf('/') + 1))));

@@ -22,17 +22,14 @@ interface Answer {
 }
 
 export class WebhookConverter {
-  private readonly host: Host;
-  private readonly definition: CustomResourceDefinition;
-  private readonly caller: WebhookCaller;
   /** Objects are immutable, so their conversions can be cached for their lifetime. */
   private readonly known = new WeakMap<StoredObject, Map<string, StoredObject>>();
 
-  constructor(host: Host, definition: CustomResourceDefinition, caller: WebhookCaller) {
-    this.host = host;
-    this.definition = definition;
-    this.caller = caller;
-  }
+  constructor(
+    private readonly host: Host,
+    private readonly definition: CustomResourceDefinition,
+    private readonly caller: WebhookCaller,
+  ) {}
 
   /** The object in that version, which `convert` has fetched before. */
   find(object: StoredObject, apiVersion: string): StoredObject {
@@ -63,7 +60,9 @@ export class WebhookConverter {
     const { webhook } = this.definition.spec.conversion ?? {};
     const version = webhook?.conversionReviewVersions?.find((each) => reviewVersions.includes(each));
     if (version === undefined) throw unknownError('no supported conversion review versions');
-    const uid = `${this.host.random.hex(8)}-${this.host.random.hex(4)}-4${this.host.random.hex(3)}-8${this.host.random.hex(3)}-${this.host.random.hex(12)}`;
+    const uid =
+      `${this.host.random.hex(8)}-${this.host.random.hex(4)}-4` +
+      `${this.host.random.hex(3)}-8${this.host.random.hex(3)}-${this.host.random.hex(12)}`;
     const review = {
       kind: 'ConversionReview',
       apiVersion: `apiextensions.k8s.io/${version}`,

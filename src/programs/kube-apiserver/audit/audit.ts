@@ -1,5 +1,5 @@
 // The audit log: a line of JSON for each stage of a request that the policy asks for, as --audit-log-path names the file.
-import { definedFields } from '../../../api/meta/defined-fields.ts';
+import { definedFields, omitEmpty } from '../../../api/meta/defined-fields.ts';
 import { formatMicroTime } from '../../../api/meta/time.ts';
 import type { Host } from '../../../kernel/host.ts';
 import { type HttpRequest, type HttpResponse, UnreadableBody } from '../../../wire/http.ts';
@@ -24,15 +24,13 @@ export interface AuditedRequest {
 const maxLines = 20_000;
 
 export class AuditLog {
-  private readonly host: Host;
-  private readonly policy: AuditPolicy;
-  private readonly path: string;
   private lines: number;
 
-  private constructor(host: Host, policy: AuditPolicy, path: string) {
-    this.host = host;
-    this.policy = policy;
-    this.path = path;
+  private constructor(
+    private readonly host: Host,
+    private readonly policy: AuditPolicy,
+    private readonly path: string,
+  ) {
     this.lines = path === '-' ? 0 : host.disk.readLog(path).length;
   }
 
@@ -42,7 +40,8 @@ export class AuditLog {
     const text = host.disk.readText(auditPolicyFile);
     if (text === undefined)
       throw new Error(
-        `loading audit policy file: failed to read file path ${JSON.stringify(auditPolicyFile)}: open ${auditPolicyFile}: no such file or directory`,
+        `loading audit policy file: failed to read file path ${JSON.stringify(auditPolicyFile)}: ` +
+          `open ${auditPolicyFile}: no such file or directory`,
       );
     try {
       return new AuditLog(host, AuditPolicy.parse(text), auditLogPath);
@@ -112,25 +111,27 @@ export class AuditLog {
           : `?${http.query.map(([name, value]) => `${encodeURIComponent(name)}=${encodeURIComponent(value)}`).join('&')}`),
       verb: info.verb,
       user: userJson(user),
-      ...(impersonated === undefined ? {} : { impersonatedUser: userJson(impersonated) }),
+      ...definedFields({ impersonatedUser: impersonated === undefined ? undefined : userJson(impersonated) }),
       sourceIPs: [remote.slice(0, remote.lastIndexOf(':'))],
-      ...(http.headers['user-agent'] === undefined ? {} : { userAgent: http.headers['user-agent'] }),
-      ...(info.isResource ? { objectRef: objectRef(audited, body) } : {}),
-      ...(response === undefined ? {} : { responseStatus: statusOf(response) }),
-      ...(withRequest ? { requestObject: strip(http.body) } : {}),
-      ...(withResponse ? { responseObject: strip(body) } : {}),
+      ...definedFields({
+        userAgent: http.headers['user-agent'],
+        objectRef: info.isResource ? objectRef(audited, body) : undefined,
+        responseStatus: response === undefined ? undefined : statusOf(response),
+        requestObject: withRequest ? strip(http.body) : undefined,
+        responseObject: withResponse ? strip(body) : undefined,
+      }),
       requestReceivedTimestamp: formatMicroTime(receivedMs),
       stageTimestamp: formatMicroTime(this.host.clock.wallMs()),
-      ...(annotations.size === 0 ? {} : { annotations: Object.fromEntries(annotations) }),
+      ...definedFields({ annotations: annotations.size === 0 ? undefined : Object.fromEntries(annotations) }),
     };
   }
 }
 
 const userJson = ({ name, uid, groups, extra }: User): object => ({
   username: name,
-  ...(uid === undefined || uid === '' ? {} : { uid }),
+  ...omitEmpty({ uid }),
   groups,
-  ...(Object.keys(extra).length === 0 ? {} : { extra }),
+  ...omitEmpty({ extra }),
 });
 
 function objectRef({ info, http }: AuditedRequest, body: unknown): object {
@@ -181,7 +182,6 @@ function withoutManagedFields(value: unknown): unknown {
   const { managedFields: _fields, ...metadata } = object.metadata ?? {};
   return {
     ...object,
-    ...(object.metadata === undefined ? {} : { metadata }),
-    ...(object.items === undefined ? {} : { items: object.items.map(withoutManagedFields) }),
+    ...definedFields({ metadata: object.metadata === undefined ? undefined : metadata, items: object.items?.map(withoutManagedFields) }),
   };
 }

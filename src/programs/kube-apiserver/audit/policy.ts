@@ -32,13 +32,13 @@ export interface Decision {
 const nothing: Decision = { level: 'None', omitStages: [], omitManagedFields: false };
 
 export class AuditPolicy {
-  private readonly rules: readonly Rule[];
-  private readonly omitStages: readonly Stage[];
   private readonly omitManagedFields: boolean;
 
-  constructor(rules: readonly Rule[], omitStages: readonly Stage[] = [], omitManagedFields = false) {
-    this.rules = rules;
-    this.omitStages = omitStages;
+  constructor(
+    private readonly rules: readonly Rule[],
+    private readonly omitStages: readonly Stage[] = [],
+    omitManagedFields = false,
+  ) {
     this.omitManagedFields = omitManagedFields;
   }
 
@@ -58,7 +58,8 @@ export class AuditPolicy {
     rules.forEach(({ level }, index) => {
       if (!levels.includes(level))
         throw new Error(
-          `rules[${index}].level: Unsupported value: ${JSON.stringify(level)}: supported values: "None", "Metadata", "Request", "RequestResponse"`,
+          `rules[${index}].level: Unsupported value: ${JSON.stringify(level)}: ` +
+            'supported values: "None", "Metadata", "Request", "RequestResponse"',
         );
     });
     return new AuditPolicy(rules, value.omitStages ?? [], value.omitManagedFields ?? false);

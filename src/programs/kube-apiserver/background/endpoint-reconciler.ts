@@ -16,18 +16,14 @@ const ttlSeconds = 15;
 const periodMs = 10_000;
 
 export class EndpointReconciler {
-  private readonly host: Host;
-  private readonly config: Config;
-  private readonly etcd: EtcdClient;
-  private readonly loopback: Loopback;
   private stopped = false;
 
-  constructor(host: Host, config: Config, etcd: EtcdClient, loopback: Loopback) {
-    this.host = host;
-    this.config = config;
-    this.etcd = etcd;
-    this.loopback = loopback;
-  }
+  constructor(
+    private readonly host: Host,
+    private readonly config: Config,
+    private readonly etcd: EtcdClient,
+    private readonly loopback: Loopback,
+  ) {}
 
   /** Makes the Service if need be; then keeps the lease and the endpoints. */
   *run(): Task<void> {

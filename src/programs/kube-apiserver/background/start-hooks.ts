@@ -27,18 +27,14 @@ import { EtcdError } from '../storage/etcd-client.ts';
 const rbac = '/apis/rbac.authorization.k8s.io/v1';
 
 export class StartHooks {
-  private readonly host: Host;
-  private readonly config: Config;
-  private readonly loopback: Loopback;
-  private readonly table: ResourceTable;
   private readonly done = new Set<string>();
 
-  constructor(host: Host, config: Config, loopback: Loopback, table: ResourceTable) {
-    this.host = host;
-    this.config = config;
-    this.loopback = loopback;
-    this.table = table;
-  }
+  constructor(
+    private readonly host: Host,
+    private readonly config: Config,
+    private readonly loopback: Loopback,
+    private readonly table: ResourceTable,
+  ) {}
 
   /** Those hooks that do nothing here are finished from the start. */
   isDone(name: string): boolean {
@@ -196,7 +192,9 @@ export class StartHooks {
   /** Each server shows that it lives by a lease of its own. */
   private *keepIdentityLease(): Task<void> {
     const name = `apiserver-${digest(this.host.hostname).slice(0, 26)}`;
-    const holder = `${name}_${this.host.random.hex(8)}-${this.host.random.hex(4)}-4${this.host.random.hex(3)}-a${this.host.random.hex(3)}-${this.host.random.hex(12)}`;
+    const holder =
+      `${name}_${this.host.random.hex(8)}-${this.host.random.hex(4)}-4` +
+      `${this.host.random.hex(3)}-a${this.host.random.hex(3)}-${this.host.random.hex(12)}`;
     const path = '/apis/coordination.k8s.io/v1/namespaces/kube-system/leases';
     for (;;) {
       try {

@@ -1,5 +1,6 @@
 // Helpers for writing RBAC rules: `may(read, apps, 'deployments')`.
 import type { PolicyRule } from '../../../api/generated/rbac-v1.ts';
+import { definedFields } from '../../../api/meta/defined-fields.ts';
 
 export const core = '';
 export const apps = 'apps';
@@ -40,12 +41,7 @@ export function may(verbs: Verbs | string, groups: string | readonly string[], .
 /** Only the objects of these names. */
 export function mayNamed(verbs: Verbs | string, group: string, resource: string, ...names: readonly string[]): PolicyRule {
   const { apiGroups, resources, verbs: allowed } = may(verbs, group, resource);
-  return {
-    ...(apiGroups === undefined ? {} : { apiGroups }),
-    resourceNames: sorted(names),
-    ...(resources === undefined ? {} : { resources }),
-    verbs: allowed,
-  };
+  return { ...definedFields({ apiGroups }), resourceNames: sorted(names), ...definedFields({ resources }), verbs: allowed };
 }
 
 export const mayAccessUrls = (verbs: Verbs | string, ...paths: readonly string[]): PolicyRule => ({

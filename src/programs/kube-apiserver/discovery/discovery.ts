@@ -1,6 +1,6 @@
 // The discovery documents: /api, /apis, each group version, and both at once (aggregated).
 import { encodeBase64Bytes } from '../../../api/meta/base64.ts';
-import { definedFields } from '../../../api/meta/defined-fields.ts';
+import { definedFields, omitEmpty } from '../../../api/meta/defined-fields.ts';
 import { sha256Hex } from '../../../api/meta/sha256.ts';
 import { contentHash } from '../../../wire/cached-content.ts';
 import type { ResourceTable, ServedResource } from '../registry/resources.ts';
@@ -136,18 +136,15 @@ const inOrder = ({ custom }: ServedResource['declaration'], names: readonly stri
   custom === undefined ? [...names].sort() : names;
 
 export class Discovery {
-  private readonly table: ResourceTable;
-  private readonly address: string;
-  private readonly remotes: Remotes;
   private readonly documents = new Map<string, unknown>();
   private readonly hashes = new Map<string, string>();
   private generation = '';
 
-  constructor(table: ResourceTable, address: string, remotes: Remotes) {
-    this.table = table;
-    this.address = address;
-    this.remotes = remotes;
-  }
+  constructor(
+    private readonly table: ResourceTable,
+    private readonly address: string,
+    private readonly remotes: Remotes,
+  ) {}
 
   /** The document of a path, or undefined when it is no discovery path. */
   document(path: string, aggregated: boolean): unknown {
@@ -238,8 +235,7 @@ export class Discovery {
         namespaced: declaration.namespaced,
         kind: declaration.kind,
         verbs: inOrder(declaration, declaration.verbs),
-        ...(declaration.shortNames.length > 0 ? { shortNames: declaration.shortNames } : {}),
-        ...(declaration.categories.length > 0 ? { categories: declaration.categories } : {}),
+        ...omitEmpty({ shortNames: declaration.shortNames, categories: declaration.categories }),
         ...storageVersionHash(resource),
       };
       const below = inOrder(declaration, declaration.subresources).map((name) => {
@@ -290,9 +286,7 @@ export class Discovery {
                 scope: declaration.namespaced ? 'Namespaced' : 'Cluster',
                 singularResource: declaration.singular,
                 verbs: inOrder(declaration, declaration.verbs),
-                ...(declaration.shortNames.length > 0 ? { shortNames: declaration.shortNames } : {}),
-                ...(declaration.categories.length > 0 ? { categories: declaration.categories } : {}),
-                ...(below.length > 0 ? { subresources: below } : {}),
+                ...omitEmpty({ shortNames: declaration.shortNames, categories: declaration.categories, subresources: below }),
               };
             }),
             freshness: 'Current',

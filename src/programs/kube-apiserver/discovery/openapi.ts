@@ -32,22 +32,18 @@ interface GroupVersion {
 }
 
 export class OpenApi {
-  private readonly table: ResourceTable;
-  private readonly info: ApiInfo;
-  private readonly wallMs: () => number;
-  private readonly remotes: Remotes;
   private readonly documents = new Map<string, Document>();
   private readonly marks = new WeakMap<KindDeclaration, string>();
   private generation = -1;
   /** By path, `apis/apps/v1`; made anew when kinds come or go. */
   private groups = new Map<string, GroupVersion>();
 
-  constructor(table: ResourceTable, info: ApiInfo, wallMs: () => number, remotes: Remotes) {
-    this.table = table;
-    this.info = info;
-    this.wallMs = wallMs;
-    this.remotes = remotes;
-  }
+  constructor(
+    private readonly table: ResourceTable,
+    private readonly info: ApiInfo,
+    private readonly wallMs: () => number,
+    private readonly remotes: Remotes,
+  ) {}
 
   answer(request: HttpRequest): HttpResponse | undefined {
     const path = request.path.replace(/(?<=.)\/$/, '');

@@ -36,9 +36,6 @@ const objectsPerSeat = 100;
 const maxSeats = 10;
 
 export class FlowControl {
-  private readonly host: Host;
-  private readonly config: Config;
-  private readonly watchCaches: WatchCaches;
   private readonly schemaCache: WatchCache;
   private readonly levelCache: WatchCache;
   private generation = -1;
@@ -48,10 +45,11 @@ export class FlowControl {
   readonly admissions = new Counter();
   private readonly headers = new WeakMap<FlowSchema, Readonly<Record<string, string>>>();
 
-  constructor(host: Host, config: Config, watchCaches: WatchCaches) {
-    this.host = host;
-    this.config = config;
-    this.watchCaches = watchCaches;
+  constructor(
+    private readonly host: Host,
+    private readonly config: Config,
+    private readonly watchCaches: WatchCaches,
+  ) {
     this.schemaCache = watchCaches.cache('flowschemas');
     this.levelCache = watchCaches.cache('prioritylevelconfigurations');
   }
@@ -92,7 +90,8 @@ export class FlowControl {
 
   dump(): string {
     const head =
-      'PriorityLevelName, ActiveQueues, IsIdle, IsQuiescing, WaitingRequests, ExecutingRequests, DispatchedRequests, RejectedRequests, TimedoutRequests, CancelledRequests';
+      'PriorityLevelName, ActiveQueues, IsIdle, IsQuiescing, WaitingRequests, ExecutingRequests, ' +
+      'DispatchedRequests, RejectedRequests, TimedoutRequests, CancelledRequests';
     const rows = [...this.levels.values()]
       .sort((a, b) => (a.shape.name < b.shape.name ? -1 : 1))
       .map((level) =>

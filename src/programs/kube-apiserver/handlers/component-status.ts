@@ -10,13 +10,10 @@ import type { StoredObject } from '../storage/watch-cache.ts';
 const ports: Readonly<Record<string, number>> = { 'controller-manager': 10257, scheduler: 10259 };
 
 export class ComponentStatuses {
-  private readonly host: Host;
-  private readonly etcd: EtcdClient;
-
-  constructor(host: Host, etcd: EtcdClient) {
-    this.host = host;
-    this.etcd = etcd;
-  }
+  constructor(
+    private readonly host: Host,
+    private readonly etcd: EtcdClient,
+  ) {}
 
   *list(): Task<readonly StoredObject[]> {
     const items: StoredObject[] = [];

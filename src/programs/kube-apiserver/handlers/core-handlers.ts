@@ -39,7 +39,8 @@ const asTokenRequest: DecodeAs = {
 };
 
 const orphanedJobPodsWarning =
-  'child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them or set propagationPolicy=Orphan to suppress this warning';
+  'child pods are preserved by default when jobs are deleted; ' +
+  'set propagationPolicy=Background to remove them or set propagationPolicy=Orphan to suppress this warning';
 
 interface Parts {
   readonly host: Host;
@@ -54,11 +55,7 @@ interface Parts {
 }
 
 export class CoreHandlers implements KindHandlers {
-  private readonly parts: Parts;
-
-  constructor(parts: Parts) {
-    this.parts = parts;
-  }
+  constructor(private readonly parts: Parts) {}
 
   answer(request: ApiRequest, target: Target): Task<HttpResponse | StreamReply> | undefined {
     const { info } = request;

@@ -1,5 +1,6 @@
 // Reads DeleteOptions from the body or, for old clients, from the query.
 import { decodeObject } from '../../../api/meta/decode.ts';
+import { definedFields, nonEmpty } from '../../../api/meta/defined-fields.ts';
 import type { ApiRequest, DeleteOptions } from '../registry/request.ts';
 import { badRequest } from '../status.ts';
 import { readBody } from './decode.ts';
@@ -14,12 +15,12 @@ export function readDeleteOptions(request: ApiRequest): DeleteOptions {
   const grace = query.get('gracePeriodSeconds');
   const policy = query.get('propagationPolicy');
   const dryRun = query.all('dryRun').filter((value) => value !== '');
-  return {
-    ...(grace === undefined ? {} : { gracePeriodSeconds: Number(grace) }),
-    ...(policy === undefined ? {} : { propagationPolicy: policy as NonNullable<DeleteOptions['propagationPolicy']> }),
-    ...(query.get('orphanDependents') === undefined ? {} : { orphanDependents: query.bool('orphanDependents') }),
-    ...(dryRun.length === 0 ? {} : { dryRun }),
-  };
+  return definedFields({
+    gracePeriodSeconds: grace === undefined ? undefined : Number(grace),
+    propagationPolicy: policy === undefined ? undefined : (policy as NonNullable<DeleteOptions['propagationPolicy']>),
+    orphanDependents: query.get('orphanDependents') === undefined ? undefined : query.bool('orphanDependents'),
+    dryRun: nonEmpty(dryRun),
+  });
 }
 
 function fromBody(value: unknown): DeleteOptions {

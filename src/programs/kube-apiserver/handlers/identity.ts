@@ -1,4 +1,5 @@
 // Checks a body's apiVersion and kind against the path. Errors match the real server's decoders.
+import type { FieldError } from '../../../api/contract.ts';
 import { bytesOfText, textOfBytes } from '../../../api/meta/byte-text.ts';
 import { findKindDefinition } from '../../../api/meta/structure.ts';
 import { invalid as invalidField } from '../../../api/validation/field-error.ts';
@@ -81,10 +82,9 @@ export function checkCustomIdentity(
   if (kind === '') throw missing();
   if (givenVersion !== groupVersion && !isPatched)
     throw badRequest(`the API version in the data (${givenVersion}) does not match the expected API version (${groupVersion})`);
-  const problems = [
-    ...(kind === declaration.kind ? [] : [invalidField('kind', kind, `must be ${declaration.kind}`)]),
-    ...(givenVersion === groupVersion ? [] : [invalidField('apiVersion', givenVersion, `must be ${groupVersion}`)]),
-  ];
+  const problems: FieldError[] = [];
+  if (kind !== declaration.kind) problems.push(invalidField('kind', kind, `must be ${declaration.kind}`));
+  if (givenVersion !== groupVersion) problems.push(invalidField('apiVersion', givenVersion, `must be ${groupVersion}`));
   const name = given.metadata?.name;
   if (problems.length > 0) throw invalid(groupOf(givenVersion), kind, typeof name === 'string' ? name : '', problems, formatFieldError);
 }

@@ -33,7 +33,7 @@ import { selectServed, matching } from './select-objects.ts';
 import { readSelection, type Selection } from './selection.ts';
 
 /** `PodList`; definitions of custom resources may choose another name. */
-export const listKindOf = ({ kind, custom }: KindDeclaration): string => custom?.listKind ?? `${kind}List`;
+const listKindOf = ({ kind, custom }: KindDeclaration): string => custom?.listKind ?? `${kind}List`;
 
 const freshTimeoutMs = 3000;
 const minWatchSeconds = 1800;

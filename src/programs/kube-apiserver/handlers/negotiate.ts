@@ -1,4 +1,5 @@
 // Content negotiation by the Accept header: plain JSON, Table, metadata only, YAML.
+import { definedFields } from '../../../api/meta/defined-fields.ts';
 import type { Json, ListMeta } from '../../../api/meta/object.ts';
 import { printYaml } from '../../../api/yaml/print-yaml.ts';
 import type { HttpResponse } from '../../../wire/http.ts';
@@ -84,8 +85,10 @@ export function inMetaVersion<T>(form: ResponseFormat, body: T): T {
   return {
     ...body,
     apiVersion,
-    ...(rows === undefined ? {} : { rows: rows.map((row) => ({ ...row, object: inMetaVersion(form, row.object) })) }),
-    ...(items === undefined ? {} : { items: items.map((item) => inMetaVersion(form, item)) }),
+    ...definedFields({
+      rows: rows?.map((row) => ({ ...row, object: inMetaVersion(form, row.object) })),
+      items: items?.map((item) => inMetaVersion(form, item)),
+    }),
   };
 }
 

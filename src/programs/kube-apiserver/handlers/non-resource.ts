@@ -24,12 +24,9 @@ export interface NonResourceParts {
 }
 
 export class NonResource {
-  private readonly parts: NonResourceParts;
   private readonly health = new HealthRecord();
 
-  constructor(parts: NonResourceParts) {
-    this.parts = parts;
-  }
+  constructor(private readonly parts: NonResourceParts) {}
 
   *handle(http: HttpRequest, info: RequestInfo): Task<HttpResponse> {
     const { path } = http;

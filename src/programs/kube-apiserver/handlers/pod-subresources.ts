@@ -1,4 +1,5 @@
 // Subresources that the API server proxies: logs, exec, attach, port-forward and proxy.
+import { definedFields, nonEmpty } from '../../../api/meta/defined-fields.ts';
 import type { Status } from '../../../api/meta/object.ts';
 import { ApiError } from '../../../client/api-error.ts';
 import { NetworkError } from '../../../kernel/network/network-error.ts';
@@ -119,8 +120,7 @@ export class PodSubresources {
       ...flag('stdout'),
       ...flag('stderr'),
       ...flag('tty'),
-      ...(container === undefined ? {} : { container }),
-      ...(command.length === 0 ? {} : { command }),
+      ...definedFields({ container, command: nonEmpty(command) }),
     };
     yield* this.admission.validate(admissionRequest(request, target, 'CONNECT', options as StoredObject, undefined), request);
   }

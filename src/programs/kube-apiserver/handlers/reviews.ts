@@ -1,5 +1,6 @@
 // The review kinds, which are answered but not stored: self subject, access, rules and token reviews.
 import type { KindDeclaration } from '../../../api/contract.ts';
+import { definedFields, omitEmpty } from '../../../api/meta/defined-fields.ts';
 import type { ApiObject } from '../../../api/meta/object.ts';
 import { formatTime } from '../../../api/meta/time.ts';
 import type { HttpResponse } from '../../../wire/http.ts';
@@ -18,16 +19,11 @@ import { requirePlain, respond } from './negotiate.ts';
 const reviewGroups = new Set(['authentication.k8s.io', 'authorization.k8s.io']);
 
 export class Reviews {
-  private readonly authenticator: Authenticator;
-  private readonly authorizer: Authorizer;
-
-  private readonly wallMs: () => number;
-
-  constructor(authenticator: Authenticator, authorizer: Authorizer, wallMs: () => number) {
-    this.wallMs = wallMs;
-    this.authenticator = authenticator;
-    this.authorizer = authorizer;
-  }
+  constructor(
+    private readonly authenticator: Authenticator,
+    private readonly authorizer: Authorizer,
+    private readonly wallMs: () => number,
+  ) {}
 
   /** The answer of a review kind; undefined for other resources. */
   answer(request: ApiRequest, served: ServedResource): HttpResponse | undefined {
@@ -152,9 +148,9 @@ function metadataOf(body: Fields): Fields {
 
 const userInfo = (user: User): object => ({
   username: user.name,
-  ...(user.uid === undefined ? {} : { uid: user.uid }),
+  ...definedFields({ uid: user.uid }),
   groups: user.groups,
-  ...(Object.keys(user.extra).length === 0 ? {} : { extra: user.extra }),
+  ...omitEmpty({ extra: user.extra }),
 });
 
 function subjectOf(spec: Fields): User {

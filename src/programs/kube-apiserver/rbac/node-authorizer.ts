@@ -9,11 +9,7 @@ import { ruleAllows, type Attributes, type Decision } from './rbac-authorizer.ts
 
 /** undefined: not a node, or no opinion (RBAC is asked next). */
 export class NodeAuthorizer {
-  private readonly watchCaches: WatchCaches;
-
-  constructor(watchCaches: WatchCaches) {
-    this.watchCaches = watchCaches;
-  }
+  constructor(private readonly watchCaches: WatchCaches) {}
 
   authorize(attributes: Attributes): Decision | undefined {
     const node = nodeNameOf(attributes.user);

@@ -21,13 +21,10 @@ type Rules = readonly PolicyRule[] | null | undefined;
 const rulesOf = (role: StoredObject | undefined): readonly PolicyRule[] => (role?.['rules'] as Rules) ?? [];
 
 export class RoleGuard {
-  private readonly authorizer: Authorizer;
-  private readonly storage: Storage;
-
-  constructor(authorizer: Authorizer, storage: Storage) {
-    this.authorizer = authorizer;
-    this.storage = storage;
-  }
+  constructor(
+    private readonly authorizer: Authorizer,
+    private readonly storage: Storage,
+  ) {}
 
   /** For Role and ClusterRole. */
   readonly roles: KindHooks = { authorize: (request, target, object, old) => this.checkRole(request, target, object, old) };

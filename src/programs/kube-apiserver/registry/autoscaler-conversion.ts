@@ -6,7 +6,7 @@ import type {
   MetricSpec,
   MetricStatus,
 } from '../../../api/generated/autoscaling-v2.ts';
-import { definedFields } from '../../../api/meta/defined-fields.ts';
+import { definedFields, omitEmpty } from '../../../api/meta/defined-fields.ts';
 import { fieldsOf, type Fields } from '../admission/plugin.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
 
@@ -59,9 +59,9 @@ export function autoscalerToStorage(object: StoredObject): StoredObject {
     status: {
       ...status,
       desiredReplicas: status.desiredReplicas ?? 0,
-      ...(currentReplicas === 0 ? {} : { currentReplicas }),
+      ...omitEmpty({ currentReplicas }),
       currentMetrics,
-      ...(conditions === undefined ? {} : { conditions: read(conditions, []) }),
+      ...definedFields({ conditions: conditions === undefined ? undefined : read(conditions, []) }),
     },
   };
 }

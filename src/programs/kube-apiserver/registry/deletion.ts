@@ -89,7 +89,9 @@ function decideFinalizers(
   else orphan = already === orphanFinalizer;
   const foreground = asked === undefined ? already === foregroundFinalizer : asked === 'Foreground';
   const rest = has.filter((each) => each !== orphanFinalizer && each !== foregroundFinalizer);
-  const next = [...rest, ...(orphan ? [orphanFinalizer] : []), ...(foreground ? [foregroundFinalizer] : [])];
+  const next = [...rest];
+  if (orphan) next.push(orphanFinalizer);
+  if (foreground) next.push(foregroundFinalizer);
   return next.length === has.length && next.every((each, index) => each === has[index]) ? has : next;
 }
 

@@ -24,22 +24,22 @@ interface Port extends Fields {
 type Undo = () => Task<void>;
 
 export class ServiceAddresses implements KindHooks {
-  private readonly host: Host;
-  private readonly storage: Storage;
   private readonly cidr: string;
   private readonly cidrs: WatchCache;
   private readonly addresses: WatchCache;
   private readonly ports: readonly [number, number];
-  private readonly newUid: () => string;
 
-  constructor(host: Host, storage: Storage, watchCaches: WatchCaches, config: Config, newUid: () => string) {
-    this.host = host;
-    this.storage = storage;
+  constructor(
+    private readonly host: Host,
+    private readonly storage: Storage,
+    watchCaches: WatchCaches,
+    config: Config,
+    private readonly newUid: () => string,
+  ) {
     this.cidr = config.serviceClusterIpRange;
     this.cidrs = watchCaches.cache('servicecidrs');
     this.addresses = watchCaches.cache('ipaddresses');
     this.ports = config.serviceNodePortRange;
-    this.newUid = newUid;
   }
 
   *beforeCreate(service: StoredObject, dryRun: boolean): Task<{ readonly object: StoredObject; readonly undo?: Undo }> {

@@ -1,17 +1,13 @@
 // On creation, the server records the requesting user in a certificate signing request, ignoring the client's claims, and clears its
 // status.
+import { definedFields, nonEmpty } from '../../../api/meta/defined-fields.ts';
 import { fieldsOf, specOf, type Fields } from '../admission/plugin.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
 import type { ApiRequest } from './request.ts';
 
 export function withRequester({ user }: ApiRequest, object: StoredObject): StoredObject {
   const { username: _name, uid: _uid, groups: _groups, extra: _extra, ...spec } = specOf(object);
-  const requester = {
-    username: user.name,
-    groups: user.groups,
-    ...(user.uid === undefined ? {} : { uid: user.uid }),
-    ...(Object.keys(user.extra).length === 0 ? {} : { extra: user.extra }),
-  };
+  const requester = { username: user.name, groups: user.groups, ...definedFields({ uid: user.uid, extra: nonEmpty(user.extra) }) };
   return { ...object, spec: { ...spec, ...requester }, status: {} };
 }
 

@@ -1,5 +1,6 @@
 // The object that a request addresses, and how storage, admission and errors refer to it.
 import type { FieldError } from '../../../api/contract.ts';
+import { definedFields, omitEmpty } from '../../../api/meta/defined-fields.ts';
 import type { Status } from '../../../api/meta/object.ts';
 import { ApiError } from '../../../client/api-error.ts';
 import type { AdmissionRequest, Operation } from '../admission/plugin.ts';
@@ -34,7 +35,7 @@ export function checkPreconditions(target: Target, object: StoredObject, options
 export function detailsOf(target: Target, object: StoredObject | undefined): NonNullable<Status['details']> {
   const { group, resource } = target.resource.declaration;
   const uid = object?.metadata.uid;
-  return { name: target.name, ...(group === '' ? {} : { group }), kind: resource, ...(uid === undefined ? {} : { uid }) };
+  return { name: target.name, ...omitEmpty({ group }), kind: resource, ...definedFields({ uid }) };
 }
 
 export function admissionRequest(

@@ -15,19 +15,17 @@ import { anonymous, authenticatedGroup, serviceAccountUser, type User } from './
 export type Authentication = { readonly user: User; readonly audiences?: readonly string[] } | { readonly problem: string };
 
 export class Authenticator {
-  private readonly host: Host;
-  private readonly config: Config;
-  private readonly watchCaches: WatchCaches;
   private readonly clientCas: readonly Certificate[];
   readonly publicKeys: readonly string[];
   private readonly staticTokens = new Map<string, User>();
   private readonly certificateUsers = new WeakMap<Certificate, User>();
   private readonly claims = new Map<string, TokenClaims | LegacyClaims>();
 
-  constructor(host: Host, config: Config, watchCaches: WatchCaches) {
-    this.host = host;
-    this.config = config;
-    this.watchCaches = watchCaches;
+  constructor(
+    private readonly host: Host,
+    private readonly config: Config,
+    private readonly watchCaches: WatchCaches,
+  ) {
     this.clientCas = config.clientCaFile === undefined ? [] : loadCertificates(host, config.clientCaFile);
     this.publicKeys = loadPublicKeys(host, config);
     if (config.tokenAuthFile !== undefined) this.loadStaticTokens(host.disk.readText(config.tokenAuthFile) ?? '');
@@ -109,7 +107,9 @@ export class Authenticator {
     if (nowSeconds < claims.nbf - 60) return { problem: '[invalid bearer token, service account token is not valid yet]' };
     if (!claims.aud.some((audience) => audiences.includes(audience)))
       return {
-        problem: `[invalid bearer token, token audiences ${JSON.stringify(claims.aud)} is invalid for the target audiences ${JSON.stringify(audiences)}]`,
+        problem:
+          '[invalid bearer token, ' +
+          `token audiences ${JSON.stringify(claims.aud)} is invalid for the target audiences ${JSON.stringify(audiences)}]`,
       };
     const bound = claims['kubernetes.io'];
     const { namespace } = bound;

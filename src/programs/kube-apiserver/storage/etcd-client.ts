@@ -31,7 +31,6 @@ export class EtcdError extends PlainError {
 }
 
 export class EtcdClient {
-  private readonly host: Host;
   private readonly endpoints: readonly string[];
   private readonly clients: HttpClient[];
   /** Seconds, by operation and the first part of the key after /registry/. */
@@ -39,8 +38,11 @@ export class EtcdClient {
   private current = 0;
   private connected = false;
 
-  constructor(host: Host, endpoints: readonly string[], tls: TlsIdentity) {
-    this.host = host;
+  constructor(
+    private readonly host: Host,
+    endpoints: readonly string[],
+    tls: TlsIdentity,
+  ) {
     // With external etcd, each API server starts at a random endpoint.
     if (endpoints.length > 1) this.current = host.random.below(endpoints.length);
     this.endpoints = endpoints.map((each) => each.replace(/^https?:\/\//, '').replace(/\/+$/, ''));
@@ -196,6 +198,7 @@ function unavailable(error: NetworkError, endpoint: string): EtcdError {
     );
   return new EtcdError(
     'Unavailable',
-    `rpc error: code = Unavailable desc = connection error: desc = "transport: authentication handshake failed: ${error.message}" (${endpoint})`,
+    'rpc error: code = Unavailable desc = connection error: desc = "transport: ' +
+      `authentication handshake failed: ${error.message}" (${endpoint})`,
   );
 }

@@ -7,18 +7,15 @@ const reuseMs = 60_000;
 const maxObjects = 1000;
 
 export class EventLeases {
-  private readonly host: Host;
-  private readonly etcd: EtcdClient;
-  private readonly ttlSeconds: number;
   private lease = '';
   private grantedMs = -Infinity;
   private used = 0;
 
-  constructor(host: Host, etcd: EtcdClient, ttlSeconds: number) {
-    this.host = host;
-    this.etcd = etcd;
-    this.ttlSeconds = ttlSeconds;
-  }
+  constructor(
+    private readonly host: Host,
+    private readonly etcd: EtcdClient,
+    private readonly ttlSeconds: number,
+  ) {}
 
   *current(): Task<string> {
     const nowMs = this.host.clock.nowMs();

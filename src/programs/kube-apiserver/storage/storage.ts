@@ -18,13 +18,10 @@ export type WriteResult =
   | { readonly ok: false; readonly current: StoredObject | undefined };
 
 export class Storage {
-  private readonly host: Host;
-  readonly etcd: EtcdClient;
-
-  constructor(host: Host, etcd: EtcdClient) {
-    this.host = host;
-    this.etcd = etcd;
-  }
+  constructor(
+    private readonly host: Host,
+    readonly etcd: EtcdClient,
+  ) {}
 
   /** A linearised read. */
   *get(key: string): Task<StoredObject | undefined> {

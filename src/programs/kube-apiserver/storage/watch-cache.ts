@@ -42,14 +42,12 @@ export function withRevision(value: unknown, revision: number): StoredObject {
 }
 
 export class WatchCache {
-  readonly prefix: string;
   revision = 0;
   /** Incremented on every change, to invalidate values derived from the collection. */
   generation = 0;
   ready = false;
   /** Everything older than this revision has left the history. */
   private oldest = 0;
-  private readonly host: Host;
   private readonly nodeOf: ((object: StoredObject) => string) | undefined;
   private objects = new Map<string, StoredObject>();
   private readonly byNamespace = new Map<string, Map<string, StoredObject>>();
@@ -62,9 +60,11 @@ export class WatchCache {
   /** Inside this server: called after each change with its key, or without one when everything is new. */
   private readonly listeners: ((key: string | undefined) => void)[] = [];
 
-  constructor(host: Host, prefix: string, nodeOf?: (object: StoredObject) => string) {
-    this.host = host;
-    this.prefix = prefix;
+  constructor(
+    private readonly host: Host,
+    readonly prefix: string,
+    nodeOf?: (object: StoredObject) => string,
+  ) {
     this.nodeOf = nodeOf;
   }
 

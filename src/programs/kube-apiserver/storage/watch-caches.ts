@@ -5,12 +5,9 @@ import type { WatchHub } from './watch-hub.ts';
 const nodeOfPod = (pod: StoredObject): string => (pod as { readonly spec?: { readonly nodeName?: string } }).spec?.nodeName ?? '';
 
 export class WatchCaches {
-  private readonly hub: WatchHub;
   private readonly known = new Map<string, WatchCache>();
 
-  constructor(hub: WatchHub) {
-    this.hub = hub;
-  }
+  constructor(private readonly hub: WatchHub) {}
 
   /** `storagePrefix` is the part after /registry/: `pods`, `services/specs`, `minions`. */
   cache(storagePrefix: string): WatchCache {

@@ -8,8 +8,6 @@ import { EtcdError, type EtcdClient } from './etcd-client.ts';
 import { WatchCache, type StoredObject } from './watch-cache.ts';
 
 export class WatchHub {
-  private readonly host: Host;
-  private readonly etcd: EtcdClient;
   private readonly caches: WatchCache[] = [];
   private readonly byPrefix = new Map<string, WatchCache>();
   private stream: HttpStream | undefined;
@@ -18,9 +16,10 @@ export class WatchHub {
   private readonly wanted: Mailbox<number>;
   private started = false;
 
-  constructor(host: Host, etcd: EtcdClient) {
-    this.host = host;
-    this.etcd = etcd;
+  constructor(
+    private readonly host: Host,
+    private readonly etcd: EtcdClient,
+  ) {
     this.wanted = host.tasks.mailbox<number>();
   }
 

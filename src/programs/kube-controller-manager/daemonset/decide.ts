@@ -1,7 +1,7 @@
 // Which nodes should run a DaemonSet's pod, which pods to create or delete, and which old pods an update may replace now. Pure.
 import type { DaemonSet, DaemonSetStatus } from '../../../api/generated/apps-v1.ts';
 import type { Node, Pod, PodSpec, Taint, Toleration } from '../../../api/generated/core-v1.ts';
-import { definedFields } from '../../../api/meta/defined-fields.ts';
+import { definedFields, omitEmpty } from '../../../api/meta/defined-fields.ts';
 import { scaled } from '../deployment/decide.ts';
 import { requiredNodes } from '../../../api/core/node-selector.ts';
 import { isAvailable, isReady, isTerminal, isTerminating } from '../shared/pods.ts';
@@ -226,10 +226,8 @@ export function computeStatus(
     numberMisscheduled: misscheduled,
     desiredNumberScheduled: desired,
     numberReady: ready,
-    ...(set.metadata.generation === undefined ? {} : { observedGeneration: set.metadata.generation }),
-    ...(updated === 0 ? {} : { updatedNumberScheduled: updated }),
-    ...(available === 0 ? {} : { numberAvailable: available }),
-    ...(unavailable === 0 ? {} : { numberUnavailable: unavailable }),
+    ...definedFields({ observedGeneration: set.metadata.generation }),
+    ...omitEmpty({ updatedNumberScheduled: updated, numberAvailable: available, numberUnavailable: unavailable }),
     ...definedFields({ collisionCount: set.status?.collisionCount, conditions: set.status?.conditions }),
   };
 }

@@ -51,14 +51,14 @@ export const named = <T extends Deployment | ReplicaSet>(object: T, kind = 'Depl
 
 /** The state of one reconcile. */
 export class Rollout {
-  private readonly dependencies: Dependencies;
-  deployment: Deployment;
   readonly sets: readonly ReplicaSet[];
   newSet: ReplicaSet | undefined;
 
-  constructor(dependencies: Dependencies, deployment: Deployment, all: readonly ReplicaSet[]) {
-    this.dependencies = dependencies;
-    this.deployment = deployment;
+  constructor(
+    private readonly dependencies: Dependencies,
+    public deployment: Deployment,
+    all: readonly ReplicaSet[],
+  ) {
     this.sets = all;
   }
 

@@ -72,7 +72,7 @@ export function computeStatus(
   const unavailable = Math.max(0, sum(all, replicasOf) - available);
   const count = (name: string, value: number): object => (value === 0 ? {} : { [name]: value });
   let status: DeploymentStatus = {
-    ...(deployment.metadata.generation === undefined ? {} : { observedGeneration: deployment.metadata.generation }),
+    ...definedFields({ observedGeneration: deployment.metadata.generation }),
     ...count('replicas', replicas),
     ...count('updatedReplicas', newSet === undefined ? 0 : actualOf(newSet)),
     ...count(

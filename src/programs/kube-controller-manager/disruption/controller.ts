@@ -3,6 +3,7 @@ import type { Deployment, ReplicaSet } from '../../../api/generated/apps-v1.ts';
 import type { Pod } from '../../../api/generated/core-v1.ts';
 import type { PodDisruptionBudget } from '../../../api/generated/policy-v1.ts';
 import { setCondition, type Condition } from '../../../api/meta/conditions.ts';
+import { definedFields, omitEmpty } from '../../../api/meta/defined-fields.ts';
 import { canonicalText } from '../../../api/meta/hash.ts';
 import { matchesSelector, toSelector } from '../../../api/meta/labels.ts';
 import { parseTime } from '../../../api/meta/time.ts';
@@ -69,12 +70,12 @@ export function startDisruptionController(context: ControllerContext): void {
       context.now(),
     );
     const status = {
-      ...(Object.keys(disrupted).length === 0 ? {} : { disruptedPods: disrupted }),
+      ...omitEmpty({ disruptedPods: disrupted }),
       disruptionsAllowed: allowed,
       currentHealthy: healthy,
       desiredHealthy: desired,
       expectedPods: expected,
-      ...(budget.metadata.generation === undefined ? {} : { observedGeneration: budget.metadata.generation }),
+      ...definedFields({ observedGeneration: budget.metadata.generation }),
       conditions,
     };
     if (canonicalText(status) === canonicalText(budget.status ?? {})) return;

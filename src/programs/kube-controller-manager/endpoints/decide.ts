@@ -1,5 +1,6 @@
 // The older list of a Service's endpoints: addresses grouped by the ports they serve. Pure.
 import type { Pod, Service, EndpointAddress, EndpointPort, EndpointSubset } from '../../../api/generated/core-v1.ts';
+import { definedFields, omitEmpty } from '../../../api/meta/defined-fields.ts';
 import { canonicalText } from '../../../api/meta/hash.ts';
 import { ascending } from '../../../api/meta/order.ts';
 import { addressOf, findPort, canBeEndpoint } from '../shared/service-pods.ts';
@@ -16,8 +17,7 @@ export function computeSubsets(service: Service, pods: readonly Pod[]): readonly
     if (ip === undefined) return;
     const address: EndpointAddress = {
       ip,
-      ...(hostnameFor(pod, service) === undefined ? {} : { hostname: pod.spec.hostname ?? '' }),
-      ...(pod.spec.nodeName === undefined ? {} : { nodeName: pod.spec.nodeName }),
+      ...definedFields({ hostname: hostnameFor(pod, service), nodeName: pod.spec.nodeName }),
       targetRef: { kind: 'Pod', namespace: pod.metadata.namespace ?? '', name: pod.metadata.name, uid: pod.metadata.uid ?? '' },
     };
     const key = canonicalText(ports);
@@ -32,21 +32,23 @@ export function computeSubsets(service: Service, pods: readonly Pod[]): readonly
       const number = findPort(pod, port);
       if (number === undefined) continue;
       ports.push({
-        ...(port.name === undefined || port.name === '' ? {} : { name: port.name }),
+        ...omitEmpty({ name: port.name }),
         port: number,
         protocol: port.protocol ?? 'TCP',
-        ...(port.appProtocol === undefined ? {} : { appProtocol: port.appProtocol }),
+        ...definedFields({ appProtocol: port.appProtocol }),
       });
     }
     if ((service.spec.ports ?? []).length === 0 ? service.spec.clusterIP === 'None' : ports.length > 0) put(pod, ports);
   }
   const byIp = (left: EndpointAddress, right: EndpointAddress): number => ascending(left.ip, right.ip);
   return [...groups.values()]
-    .map(({ ports, ready, notReady }) => ({
-      ...(ready.length === 0 ? {} : { addresses: ready.sort(byIp) }),
-      ...(notReady.length === 0 ? {} : { notReadyAddresses: notReady.sort(byIp) }),
-      ...(ports.length === 0 ? {} : { ports: ports.sort((left, right) => (canonicalText(left) < canonicalText(right) ? -1 : 1)) }),
-    }))
+    .map(({ ports, ready, notReady }) =>
+      omitEmpty({
+        addresses: ready.sort(byIp),
+        notReadyAddresses: notReady.sort(byIp),
+        ports: ports.sort((left, right) => (canonicalText(left) < canonicalText(right) ? -1 : 1)),
+      }),
+    )
     .sort((left, right) => (canonicalText(left) < canonicalText(right) ? -1 : 1));
 }
 

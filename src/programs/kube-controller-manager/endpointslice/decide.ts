@@ -2,6 +2,7 @@
 // possible. Pure.
 import type { Node, Pod, Service } from '../../../api/generated/core-v1.ts';
 import type { Endpoint, EndpointSlice, EndpointPort } from '../../../api/generated/discovery-v1.ts';
+import { definedFields } from '../../../api/meta/defined-fields.ts';
 import { canonicalText } from '../../../api/meta/hash.ts';
 import { hostnameFor } from '../endpoints/decide.ts';
 import { addressOf, findPort, canBeEndpoint } from '../shared/service-pods.ts';
@@ -44,10 +45,9 @@ export function computeGroups(service: Service, pods: readonly Pod[], node: (nam
       group.endpoints.push({
         addresses: [address],
         conditions: { ready: publishAll || (serving && !terminating), serving, terminating },
-        ...(hostnameFor(pod, service) === undefined ? {} : { hostname: pod.spec.hostname ?? '' }),
-        ...(nodeName === '' ? {} : { nodeName }),
+        ...definedFields({ hostname: hostnameFor(pod, service), nodeName: nodeName || undefined }),
         targetRef: { kind: 'Pod', namespace: pod.metadata.namespace ?? '', name: pod.metadata.name, uid: pod.metadata.uid ?? '' },
-        ...(zone === undefined ? {} : { zone }),
+        ...definedFields({ zone }),
       });
     }
   }

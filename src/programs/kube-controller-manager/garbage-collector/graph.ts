@@ -33,11 +33,8 @@ export class OwnerGraph {
   private readonly nodes = new Map<string, GraphNode>();
   /** Owners that are known to be gone. */
   private readonly absent = new Set<string>();
-  private readonly pending: PendingWork;
 
-  constructor(pending: PendingWork) {
-    this.pending = pending;
-  }
+  constructor(private readonly pending: PendingWork) {}
 
   get(uid: string): GraphNode | undefined {
     return this.nodes.get(uid);

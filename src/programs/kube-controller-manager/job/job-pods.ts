@@ -30,19 +30,13 @@ export function named(job: Job): Job {
 }
 
 export class JobPods {
-  private readonly context: ControllerContext;
-  private readonly client: ApiClient;
-  private readonly control: PodControl;
-  private readonly expectations: Expectations;
-  private readonly queue: WorkQueue;
-
-  constructor(context: ControllerContext, client: ApiClient, control: PodControl, expectations: Expectations, queue: WorkQueue) {
-    this.context = context;
-    this.client = client;
-    this.control = control;
-    this.expectations = expectations;
-    this.queue = queue;
-  }
+  constructor(
+    private readonly context: ControllerContext,
+    private readonly client: ApiClient,
+    private readonly control: PodControl,
+    private readonly expectations: Expectations,
+    private readonly queue: WorkQueue,
+  ) {}
 
   /** Creates or deletes pods to reach the desired number. Returns errors instead of throwing. */
   *manage(

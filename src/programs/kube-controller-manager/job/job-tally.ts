@@ -1,7 +1,7 @@
 // Counts a Job's finished pods in its status, in steps that never count a pod twice even after a crash.
 import type { Job, JobCondition, JobStatus } from '../../../api/generated/batch-v1.ts';
 import type { Pod } from '../../../api/generated/core-v1.ts';
-import { definedFields } from '../../../api/meta/defined-fields.ts';
+import { definedFields, nonEmpty, omitEmpty } from '../../../api/meta/defined-fields.ts';
 import { canonicalText } from '../../../api/meta/hash.ts';
 import { isConflict, isNotFound } from '../../../client/api-error.ts';
 import type { ApiClient } from '../../../client/contract.ts';
@@ -15,17 +15,12 @@ import { formatIndexes, isIndexed, type Count, type JobOutcome } from './decide.
 import { named, type JobPods } from './job-pods.ts';
 
 export class JobTally {
-  private readonly context: ControllerContext;
-  private readonly client: ApiClient;
-  private readonly recorder: EventRecorder;
-  private readonly pods: JobPods;
-
-  constructor(context: ControllerContext, client: ApiClient, recorder: EventRecorder, pods: JobPods) {
-    this.context = context;
-    this.client = client;
-    this.recorder = recorder;
-    this.pods = pods;
-  }
+  constructor(
+    private readonly context: ControllerContext,
+    private readonly client: ApiClient,
+    private readonly recorder: EventRecorder,
+    private readonly pods: JobPods,
+  ) {}
 
   /** Counts finished pods, removes their finalizers, and writes the status; the last condition only when no pod is left running. */
   *track(
@@ -55,15 +50,15 @@ export class JobTally {
     }
     const completedIndexes = formatIndexes(count.succeededIndexes);
     const status: JobStatus = {
-      ...(conditions.length === 0 ? {} : { conditions }),
-      ...definedFields({ startTime: now.startTime, completionTime }),
-      ...(now.active === 0 ? {} : { active: now.active }),
+      ...definedFields({ conditions: nonEmpty(conditions), startTime: now.startTime, completionTime, active: now.active || undefined }),
       terminating: now.terminating,
       ready: now.ready,
-      ...(count.succeeded === 0 ? {} : { succeeded: count.succeeded }),
-      ...(count.failed === 0 ? {} : { failed: count.failed }),
-      ...(indexed && completedIndexes !== '' ? { completedIndexes } : {}),
-      ...(job.spec.backoffLimitPerIndex === undefined ? {} : { failedIndexes: formatIndexes(count.failedIndexes) }),
+      ...definedFields({
+        succeeded: count.succeeded || undefined,
+        failed: count.failed || undefined,
+        completedIndexes: indexed && completedIndexes !== '' ? completedIndexes : undefined,
+        failedIndexes: job.spec.backoffLimitPerIndex === undefined ? undefined : formatIndexes(count.failedIndexes),
+      }),
       uncountedTerminatedPods: {},
     };
     if (leaving.length > 0) {
@@ -74,10 +69,7 @@ export class JobTally {
         ...status,
         ...(conditions === now.conditions ? {} : { conditions: now.conditions }),
         ...definedFields({ succeeded: before.succeeded, failed: before.failed }),
-        uncountedTerminatedPods: {
-          ...(count.newSucceeded.length === 0 ? {} : { succeeded: uids(count.newSucceeded) }),
-          ...(count.newFailed.length === 0 ? {} : { failed: uids(count.newFailed) }),
-        },
+        uncountedTerminatedPods: omitEmpty({ succeeded: uids(count.newSucceeded), failed: uids(count.newFailed) }),
       };
       const { completionTime: _later, ...interimStatus } = noted;
       const updated = yield* this.write(job, interimStatus);

@@ -5,15 +5,16 @@ export class CidrSet {
   private readonly base: number;
   private readonly pieceSize: number;
   private readonly count: number;
-  private readonly mask: number;
   private readonly taken = new Set<number>();
   private next = 0;
 
   /** `10.244.0.0/16` in pieces of /24. */
-  constructor(cidr: string, mask: number) {
+  constructor(
+    cidr: string,
+    private readonly mask: number,
+  ) {
     const range = parseCidr(cidr);
     this.base = range?.base ?? 0;
-    this.mask = mask;
     this.pieceSize = 2 ** (32 - mask);
     this.count = Math.ceil((range?.size ?? 0) / this.pieceSize);
   }

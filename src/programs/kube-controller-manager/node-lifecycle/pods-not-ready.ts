@@ -12,24 +12,14 @@ import { keyOf, refs } from '../shared/objects.ts';
 
 export class PodsNotReady {
   readonly queue: WorkQueue;
-  private readonly context: ControllerContext;
-  private readonly client: ApiClient;
-  private readonly recorder: EventRecorder;
-  private readonly nodes: RunningInformer<Node>;
-  private readonly pods: RunningInformer<Pod>;
 
   constructor(
-    context: ControllerContext,
-    client: ApiClient,
-    recorder: EventRecorder,
-    nodes: RunningInformer<Node>,
-    pods: RunningInformer<Pod>,
+    private readonly context: ControllerContext,
+    private readonly client: ApiClient,
+    private readonly recorder: EventRecorder,
+    private readonly nodes: RunningInformer<Node>,
+    private readonly pods: RunningInformer<Pod>,
   ) {
-    this.context = context;
-    this.client = client;
-    this.recorder = recorder;
-    this.nodes = nodes;
-    this.pods = pods;
     this.queue = context.queue('node_lifecycle_controller_pods');
     // A pod that arrives on a node that is not ready is not ready either.
     pods.onChange(({ type, object, old }) => {

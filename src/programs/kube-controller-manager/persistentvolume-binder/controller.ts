@@ -12,6 +12,7 @@ import {
   selectedNode,
   classNameOf,
 } from '../../../api/core/volume-match.ts';
+import { definedFields } from '../../../api/meta/defined-fields.ts';
 import { canonicalText } from '../../../api/meta/hash.ts';
 import { isConflict, isNotFound } from '../../../client/api-error.ts';
 import type { ApiClient } from '../../../client/contract.ts';
@@ -65,17 +66,12 @@ interface BinderInformers {
 }
 
 class Binder {
-  private readonly context: ControllerContext;
-  private readonly client: ApiClient;
-  private readonly recorder: EventRecorder;
-  private readonly known: BinderInformers;
-
-  constructor(context: ControllerContext, client: ApiClient, recorder: EventRecorder, known: BinderInformers) {
-    this.context = context;
-    this.client = client;
-    this.recorder = recorder;
-    this.known = known;
-  }
+  constructor(
+    private readonly context: ControllerContext,
+    private readonly client: ApiClient,
+    private readonly recorder: EventRecorder,
+    private readonly known: BinderInformers,
+  ) {}
 
   *reconcile(key: string): Task<void> {
     const slash = key.indexOf('/');
@@ -170,7 +166,8 @@ class Binder {
       latest,
       'Normal',
       'ExternalProvisioning',
-      `Waiting for a volume to be created either by the external provisioner '${provisioner}' or manually by the system administrator. If volume creation is delayed, please verify that the provisioner is running and correctly registered.`,
+      `Waiting for a volume to be created either by the external provisioner '${provisioner}' or manually by the system ` +
+        'administrator. If volume creation is delayed, please verify that the provisioner is running and correctly registered.',
     );
     return latest;
   }
@@ -184,9 +181,9 @@ class Binder {
         kind: 'PersistentVolumeClaim',
         namespace: metadata.namespace ?? '',
         name: metadata.name,
-        ...(metadata.uid === undefined ? {} : { uid: metadata.uid }),
+        ...definedFields({ uid: metadata.uid }),
         apiVersion: 'v1',
-        ...(metadata.resourceVersion === undefined ? {} : { resourceVersion: metadata.resourceVersion }),
+        ...definedFields({ resourceVersion: metadata.resourceVersion }),
       };
       const own = volume.spec.claimRef === undefined ? { [boundByController]: 'yes' } : {};
       this.context.decided(name, keyOf(claim), 'bind', {

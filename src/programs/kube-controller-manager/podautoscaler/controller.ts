@@ -66,11 +66,12 @@ type Measured =
 /** The status while it is worked out. */
 class Draft {
   status: HorizontalPodAutoscalerStatus;
-  private readonly now: string;
 
-  constructor({ status }: HorizontalPodAutoscaler, now: string) {
+  constructor(
+    { status }: HorizontalPodAutoscaler,
+    private readonly now: string,
+  ) {
     this.status = status ?? { desiredReplicas: 0 };
-    this.now = now;
   }
 
   set(change: Partial<HorizontalPodAutoscalerStatus>): void {
@@ -83,18 +84,14 @@ class Draft {
 }
 
 class PodAutoscaler {
-  private readonly context: ControllerContext;
-  private readonly client: ApiClient;
-  private readonly recorder: EventRecorder;
-  private readonly pods: RunningInformer<Pod>;
   private readonly histories = new Map<string, ScalingHistory>();
 
-  constructor(context: ControllerContext, client: ApiClient, recorder: EventRecorder, pods: RunningInformer<Pod>) {
-    this.context = context;
-    this.client = client;
-    this.recorder = recorder;
-    this.pods = pods;
-  }
+  constructor(
+    private readonly context: ControllerContext,
+    private readonly client: ApiClient,
+    private readonly recorder: EventRecorder,
+    private readonly pods: RunningInformer<Pod>,
+  ) {}
 
   forget(key: string): void {
     this.histories.delete(key);
@@ -243,7 +240,9 @@ class PodAutoscaler {
       draft.setCondition('ScalingActive', false, first.reason, `the HPA was unable to compute the replica count: ${first.message}`);
       return {
         statuses,
-        problem: `invalid metrics (${failed.length} invalid out of ${scaler.spec.metrics?.length ?? 0}), first error is: ${first.what}: ${first.message}`,
+        problem:
+          `invalid metrics (${failed.length} invalid out of ${scaler.spec.metrics?.length ?? 0}), first error is: ` +
+          `${first.what}: ${first.message}`,
       };
     }
     const { replicas, called } = most ?? { replicas: current, called: '' };

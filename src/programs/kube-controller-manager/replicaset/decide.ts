@@ -2,6 +2,7 @@
 import type { ReplicaSetStatus } from '../../../api/generated/apps-v1.ts';
 import type { Pod } from '../../../api/generated/core-v1.ts';
 import { findCondition, removeCondition, setCondition, type Condition } from '../../../api/meta/conditions.ts';
+import { definedFields, nonEmpty, omitEmpty } from '../../../api/meta/defined-fields.ts';
 import { matchesMap, type Labels } from '../../../api/meta/labels.ts';
 import { compareForDeletion, isActive, isAvailable, isReady, isTerminal, isTerminating } from '../shared/pods.ts';
 
@@ -71,12 +72,12 @@ export function computeStatus(input: StatusInput): ReplicaSetStatus {
   else if (failure === undefined) conditions = removeCondition(conditions, 'ReplicaFailure');
   return {
     replicas,
-    ...(labeled === 0 ? {} : { fullyLabeledReplicas: labeled }),
-    ...(ready === 0 ? {} : { readyReplicas: ready }),
-    ...(available === 0 ? {} : { availableReplicas: available }),
-    ...(input.countTerminating ? { terminatingReplicas: terminating } : {}),
-    ...(input.generation === undefined ? {} : { observedGeneration: input.generation }),
-    ...(conditions.length === 0 ? {} : { conditions }),
+    ...omitEmpty({ fullyLabeledReplicas: labeled, readyReplicas: ready, availableReplicas: available }),
+    ...definedFields({
+      terminatingReplicas: input.countTerminating ? terminating : undefined,
+      observedGeneration: input.generation,
+      conditions: nonEmpty(conditions),
+    }),
   };
 }
 

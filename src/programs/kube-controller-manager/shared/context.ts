@@ -60,21 +60,18 @@ interface PeriodicController extends ControllerBase {
 }
 
 export class ControllerContext {
-  readonly host: Host;
-  readonly flags: Flags;
-  /** system:kube-controller-manager */
-  readonly root: ApiClient;
   readonly queues: WorkQueue[] = [];
   readonly kinds: KindMap;
-  private readonly anonymous: ApiClient;
   private readonly informers = new Map<string, RunningInformer>();
   private readonly clients = new Map<string, ApiClient>();
 
-  constructor(host: Host, flags: Flags, root: ApiClient, anonymous: ApiClient) {
-    this.host = host;
-    this.flags = flags;
-    this.root = root;
-    this.anonymous = anonymous;
+  constructor(
+    readonly host: Host,
+    readonly flags: Flags,
+    /** system:kube-controller-manager */
+    readonly root: ApiClient,
+    private readonly anonymous: ApiClient,
+  ) {
     this.kinds = new KindMap(root, () => this.nowMs());
   }
 

@@ -59,15 +59,13 @@ export function apiVersionOf({ group, version }: ResourceRef): string {
 
 /** Maps kinds to resources. The cache expires after 30 s. */
 export class KindMap {
-  private readonly client: ApiClient;
-  private readonly nowMs: () => number;
   private readonly byKind = new Map<string, Discovered>();
   private askedAtMs = -Infinity;
 
-  constructor(client: ApiClient, nowMs: () => number) {
-    this.client = client;
-    this.nowMs = nowMs;
-  }
+  constructor(
+    private readonly client: ApiClient,
+    private readonly nowMs: () => number,
+  ) {}
 
   note(found: readonly Discovered[]): void {
     for (const resource of found) this.byKind.set(`${apiVersionOf(resource)} ${resource.kind}`, resource);

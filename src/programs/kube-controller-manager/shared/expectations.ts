@@ -10,11 +10,8 @@ const expireAfterMs = 5 * 60_000;
 
 export class Expectations {
   private readonly expected = new Map<string, Expected>();
-  private readonly nowMs: () => number;
 
-  constructor(nowMs: () => number) {
-    this.nowMs = nowMs;
-  }
+  constructor(private readonly nowMs: () => number) {}
 
   satisfied(key: string): boolean {
     const entry = this.expected.get(key);

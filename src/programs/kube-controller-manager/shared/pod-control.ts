@@ -9,13 +9,10 @@ import type { Task } from '../../../kernel/task.ts';
 import { refs } from './objects.ts';
 
 export class PodControl {
-  private readonly client: ApiClient;
-  private readonly recorder: EventRecorder;
-
-  constructor(client: ApiClient, recorder: EventRecorder) {
-    this.client = client;
-    this.recorder = recorder;
-  }
+  constructor(
+    private readonly client: ApiClient,
+    private readonly recorder: EventRecorder,
+  ) {}
 
   *create(template: PodTemplateSpec, owner: ApiObject, reference: OwnerReference, generateName = `${owner.metadata.name}-`): Task<void> {
     const namespace = owner.metadata.namespace ?? '';

@@ -3,16 +3,16 @@ import type { Host } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
 
 export class RateLimit {
-  private readonly host: Host;
   private readonly perMs: number;
-  private readonly burst: number;
   private tokens: number;
   private filledMs = 0;
 
-  constructor(host: Host, qps: number, burst: number) {
-    this.host = host;
+  constructor(
+    private readonly host: Host,
+    qps: number,
+    private readonly burst: number,
+  ) {
     this.perMs = qps / 1000;
-    this.burst = burst;
     this.tokens = burst;
   }
 

@@ -14,25 +14,20 @@ const tokenSeconds = 3600;
 const namespace = 'kube-system';
 
 export class ServiceAccountClient implements ApiClient {
-  private readonly host: Host;
-  /** The controller manager's own client, which may create tokens. */
-  private readonly root: ApiClient;
-  /** A client without a certificate, so that the token identifies it. */
-  private readonly anonymous: ApiClient;
-  private readonly account: string;
-  private readonly limit: RateLimit;
   private header: { readonly authorization: string } | undefined;
   private renewAtMs = 0;
   private asking = false;
   private waiting: (() => void)[] = [];
 
-  constructor(host: Host, root: ApiClient, anonymous: ApiClient, account: string, limit: RateLimit) {
-    this.host = host;
-    this.root = root;
-    this.anonymous = anonymous;
-    this.account = account;
-    this.limit = limit;
-  }
+  constructor(
+    private readonly host: Host,
+    /** The controller manager's own client, which may create tokens. */
+    private readonly root: ApiClient,
+    /** A client without a certificate, so that the token identifies it. */
+    private readonly anonymous: ApiClient,
+    private readonly account: string,
+    private readonly limit: RateLimit,
+  ) {}
 
   *get<T extends ApiObject>(ref: ResourceRef, ns: string, name: string, options?: RequestOptions): Task<T> {
     return yield* this.as(options, (signed) => this.anonymous.get<T>(ref, ns, name, signed));

@@ -1,6 +1,7 @@
 // The StatefulSet controller: pods with a name, a place in the order, and claims of their own.
 import type { ControllerRevision, StatefulSet } from '../../../api/generated/apps-v1.ts';
 import type { Pod, PodTemplateSpec } from '../../../api/generated/core-v1.ts';
+import { omitEmpty } from '../../../api/meta/defined-fields.ts';
 import { canonicalText } from '../../../api/meta/hash.ts';
 import { matchesSelector, toSelector } from '../../../api/meta/labels.ts';
 import type { OwnerReference } from '../../../api/meta/object.ts';
@@ -114,12 +115,7 @@ export function startStatefulSetController(context: ControllerContext): void {
           'apps.kubernetes.io/pod-index': String(ordinal),
         },
       },
-      spec: {
-        ...made.spec,
-        ...(volumes.length === 0 ? {} : { volumes }),
-        hostname: name,
-        ...(set.spec.serviceName === undefined || set.spec.serviceName === '' ? {} : { subdomain: set.spec.serviceName }),
-      },
+      spec: { ...made.spec, ...omitEmpty({ volumes }), hostname: name, ...omitEmpty({ subdomain: set.spec.serviceName }) },
     };
     try {
       yield* createClaims(set, pod, decideClaimOwner(set, pod, reference));

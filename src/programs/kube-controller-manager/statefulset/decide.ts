@@ -1,6 +1,7 @@
 // A StatefulSet's next single step: its pods have names and an order, and are changed one at a time. Pure.
 import type { StatefulSet, StatefulSetStatus } from '../../../api/generated/apps-v1.ts';
 import type { Pod } from '../../../api/generated/core-v1.ts';
+import { definedFields } from '../../../api/meta/defined-fields.ts';
 import type { OwnerReference } from '../../../api/meta/object.ts';
 import { scaled } from '../deployment/decide.ts';
 import { ownerRef } from '../shared/objects.ts';
@@ -154,7 +155,7 @@ export function computeStatus(set: StatefulSet, pods: readonly Pod[], revisions:
   }
   const count = (name: string, value: number): object => (value === 0 ? {} : { [name]: value });
   return {
-    ...(set.metadata.generation === undefined ? {} : { observedGeneration: set.metadata.generation }),
+    ...definedFields({ observedGeneration: set.metadata.generation }),
     replicas,
     ...count('readyReplicas', ready),
     ...count('currentReplicas', current),
@@ -163,6 +164,6 @@ export function computeStatus(set: StatefulSet, pods: readonly Pod[], revisions:
     updateRevision: revisions.update,
     collisionCount: set.status?.collisionCount ?? 0,
     availableReplicas: available,
-    ...(set.status?.conditions === undefined ? {} : { conditions: set.status.conditions }),
+    ...definedFields({ conditions: set.status?.conditions }),
   };
 }

@@ -1,5 +1,6 @@
 // A small stand-in for an API server and kubelets, for tests of this room alone: it stores, lists, watches and patches, and notes every
 // request.
+import { definedFields } from '../../../api/meta/defined-fields.ts';
 import { applyMergePatch } from '../../../api/meta/patch/merge-patch.ts';
 import { applyStrategicPatch } from '../../../api/meta/patch/strategic.ts';
 import { formatTime } from '../../../api/meta/time.ts';
@@ -50,7 +51,8 @@ export class FakeCluster {
     this.world = createWorld({ seed, programs: [server, ...programs] });
     this.world.onTrace((event) => void this.events.push(event));
     const kubeconfig =
-      'apiVersion: v1\nkind: Config\ncurrent-context: a\ncontexts:\n- name: a\n  context:\n    cluster: c\n    user: u\nclusters:\n- name: c\n  cluster:\n    server: http://127.0.0.1:8080\nusers:\n- name: u\n  user: {}\n';
+      'apiVersion: v1\nkind: Config\ncurrent-context: a\ncontexts:\n- name: a\n  context:\n    cluster: c\n' +
+      '    user: u\nclusters:\n- name: c\n  cluster:\n    server: http://127.0.0.1:8080\nusers:\n- name: u\n  user: {}\n';
     const machine = this.world.addMachine({
       name: 'master',
       address: '10.0.0.1',
@@ -199,8 +201,10 @@ export class FakeCluster {
     const metadata = {
       ...old.metadata,
       deletionTimestamp: this.now(),
-      ...(finalizers.size === 0 ? {} : { finalizers: [...finalizers] }),
-      ...(graceful ? { deletionGracePeriodSeconds: 30 } : {}),
+      ...definedFields({
+        finalizers: finalizers.size === 0 ? undefined : [...finalizers],
+        deletionGracePeriodSeconds: graceful ? 30 : undefined,
+      }),
     };
     this.write(
       resource,

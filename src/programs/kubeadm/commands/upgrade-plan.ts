@@ -20,11 +20,14 @@ export function* upgradePlan(context: Context): Task<ExitCode> {
   const [, own] = parseVersion(context.version) ?? [0, 0];
   const inSeries = releases.filter((each) => each.version.startsWith(`v${major}.${minor}.`)).at(-1)?.version ?? cluster;
   context.print(
-    `[upgrade/versions] Cluster version: ${cluster.slice(1)}\n[upgrade/versions] kubeadm version: ${context.version}\n[upgrade/versions] Target version: ${context.version}\n[upgrade/versions] Latest version in the v${major}.${minor} series: ${inSeries}\n`,
+    `[upgrade/versions] Cluster version: ${cluster.slice(1)}\n[upgrade/versions] kubeadm version: ${context.version}\n` +
+      `[upgrade/versions] Target version: ${context.version}\n` +
+      `[upgrade/versions] Latest version in the v${major}.${minor} series: ${inSeries}\n`,
   );
   if (own > minor + 1)
     throw new Failure(
-      `[upgrade/versions] FATAL: Specified version to upgrade to "${context.version}" is too high; kubeadm can upgrade only 1 minor version at a time`,
+      `[upgrade/versions] FATAL: Specified version to upgrade to "${context.version}" is too high; ` +
+        'kubeadm can upgrade only 1 minor version at a time',
     );
   if (cluster === context.version || own < minor) return 0;
   const rows: Row[] = [];

@@ -41,7 +41,8 @@ export function* upgradeApply(context: Context): Task<ExitCode> {
   context.print('[upgrade/control-plane] The control plane instance for this node was successfully upgraded!');
   yield* finishUpgrade(context, plan);
   context.print(
-    `\n[upgrade] SUCCESS! A control plane node of your cluster was upgraded to "${wanted}".\n\n[upgrade] Now please proceed with upgrading the rest of the nodes by following the right order.`,
+    `\n[upgrade] SUCCESS! A control plane node of your cluster was upgraded to "${wanted}".\n\n` +
+      '[upgrade] Now please proceed with upgrading the rest of the nodes by following the right order.',
   );
   context.host.trace.emit<KubeadmEvent>({ type: 'kubeadm.done' });
   return 0;
@@ -99,11 +100,13 @@ export function* upgradeNode(context: Context): Task<ExitCode> {
   context.print('[upgrade/preflight] Running pre-flight checks');
   if (!onControlPlane) {
     context.print(
-      '[upgrade/preflight] Skipping prepull. Not a control plane node.\n[upgrade/control-plane] Skipping phase. Not a control plane node.\n[upgrade/kubeconfig] Skipping phase. Not a control plane node.',
+      '[upgrade/preflight] Skipping prepull. Not a control plane node.\n[upgrade/control-plane] Skipping phase. ' +
+        'Not a control plane node.\n[upgrade/kubeconfig] Skipping phase. Not a control plane node.',
     );
     yield* upgradeKubeletConfig(context, api);
     context.print(
-      '[upgrade/addon] Skipping the addon/coredns phase. Not a control plane node.\n[upgrade/addon] Skipping the addon/kube-proxy phase. Not a control plane node.',
+      '[upgrade/addon] Skipping the addon/coredns phase. Not a control plane node.\n' +
+        '[upgrade/addon] Skipping the addon/kube-proxy phase. Not a control plane node.',
     );
     return 0;
   }

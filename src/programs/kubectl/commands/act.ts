@@ -22,7 +22,8 @@ export function* fetchTargets(
   const local = flags.has('local') && flags.bool('local');
   if (local && !filesGiven(k))
     throw new CommandError(
-      "you must specify resources by --filename when --local is set.\nExample resource specifications include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'",
+      'you must specify resources by --filename when --local is set.\n' +
+        "Example resource specifications include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'",
     );
   const selector = flags.has('selector') ? flags.string('selector') : '';
   const fieldSelector = flags.has('field-selector') ? flags.string('field-selector') : '';

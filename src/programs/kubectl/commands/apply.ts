@@ -26,9 +26,12 @@ export const applyCommand: Command = {
   name: 'apply',
   use: 'apply (-f FILENAME | -k DIRECTORY) [options]',
   short: 'Apply a configuration to a resource by file name or stdin',
-  long: 'Apply a configuration to a resource by file name or stdin. What is missing is created; what is there is changed to what the file\nsays, and only that: fields set by others stay.\n\nJSON and YAML formats are accepted.',
+  long:
+    'Apply a configuration to a resource by file name or stdin. What is missing is created; ' +
+    'what is there is changed to what the file\nsays, and only that: fields set by others stay.\n\nJSON and YAML formats are accepted.',
   examples:
-    '  # Apply a file\n  kubectl apply -f web.yaml\n\n  # ... standard input\n  cat web.yaml | kubectl apply -f -\n\n  # ... a directory with a kustomization\n  kubectl apply -k dir/',
+    '  # Apply a file\n  kubectl apply -f web.yaml\n\n  # ... standard input\n' +
+    '  cat web.yaml | kubectl apply -f -\n\n  # ... a directory with a kustomization\n  kubectl apply -k dir/',
   flags: [
     recordFlag,
     ...fileFlags,
@@ -76,7 +79,8 @@ export const applyCommand: Command = {
     if (flags.bool('force') && flags.bool('prune')) throw new CommandError('--force cannot be used with --prune');
     if (flags.bool('prune') && flags.string('selector') === '' && !flags.bool('all'))
       throw new CommandError(
-        'all resources selected for prune without explicitly passing --all. To prune all resources, pass the --all flag. If you did not mean to prune all resources, specify a label selector',
+        'all resources selected for prune without explicitly passing --all. To prune all resources, pass the --all flag. ' +
+          'If you did not mean to prune all resources, specify a label selector',
       );
     if (flags.bool('prune') && flags.bool('server-side'))
       throw new CommandError("--prune is in alpha and doesn't currently work on objects created by server-side apply");
@@ -163,7 +167,9 @@ function* applyOne(k: Kubectl, info: Info, say: PrintOperation): Task<void> {
   }
   if (live.metadata?.annotations?.[lastApplied] === undefined) {
     k.warn(
-      `resource ${info.mapping.resource}/${info.name} is missing the ${lastApplied} annotation which is required by kubectl apply. kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically.`,
+      `resource ${info.mapping.resource}/${info.name} is missing the ${lastApplied} annotation which is required by kubectl apply. ` +
+        'kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. ' +
+        'The missing annotation will be patched automatically.',
     );
   }
   for (let attempt = 0; ; attempt++) {
@@ -200,7 +206,10 @@ const named = (object: Any, info: Info): Any => ({ apiVersion: info.object.apiVe
 
 function describeInfo(info: Info): string {
   const groupPrefix = info.mapping.group === '' ? '/' : info.mapping.group + '/';
-  return `Resource: "${info.mapping.group}/${info.mapping.version}, Resource=${info.mapping.resource}", GroupVersionKind: "${groupPrefix}${info.mapping.version}, Kind=${info.mapping.kind}"\nName: "${info.name}", Namespace: "${info.namespace}"`;
+  return (
+    `Resource: "${info.mapping.group}/${info.mapping.version}, Resource=${info.mapping.resource}", GroupVersionKind: ` +
+    `"${groupPrefix}${info.mapping.version}, Kind=${info.mapping.kind}"\nName: "${info.name}", Namespace: "${info.namespace}"`
+  );
 }
 
 /** The patch from the live object to the file. With `noted` it also updates the last-applied annotation. */
@@ -242,7 +251,8 @@ function* recreate(k: Kubectl, info: Info, live: Any, say: PrintOperation, query
       yield* k.call('POST', collection, { body: withoutResourceVersion(live), query });
     } catch (second) {
       throw new CommandError(
-        `An error occurred force-replacing the existing object with the newly provided one:\n\n${messageOf(error)}.\n\nAdditionally, an error occurred attempting to restore the original object:\n\n${messageOf(second)}`,
+        `An error occurred force-replacing the existing object with the newly provided one:\n\n${messageOf(error)}.\n\n` +
+          `Additionally, an error occurred attempting to restore the original object:\n\n${messageOf(second)}`,
       );
     }
     throw error;
@@ -277,7 +287,14 @@ function* serverSide(k: Kubectl, info: Info, say: PrintOperation): Task<void> {
       (error.status.details?.causes ?? []).some((cause) => cause.reason === 'FieldManagerConflict')
     ) {
       throw new CommandError(
-        `${error.message}\nPlease review the fields above--they currently have other managers. Here\nare the ways you can resolve this warning:\n* If you intend to manage all of these fields, please re-run the apply\n  command with the \`--force-conflicts\` flag.\n* If you do not intend to manage all of the fields, please edit your\n  manifest to remove references to the fields that should keep their\n  current managers.\n* You may co-own fields by updating your manifest to match the existing\n  value; in this case, you'll become the manager if the other manager(s)\n  stop managing the field (remove it from their configuration).\nSee https://kubernetes.io/docs/reference/using-api/server-side-apply/#conflicts`,
+        `${error.message}\nPlease review the fields above--they currently have other managers. Here\n` +
+          'are the ways you can resolve this warning:\n* If you intend to manage all of these fields, please re-run the apply\n' +
+          `  command with the \`--force-conflicts\` flag.\n* If you do not intend to manage all of the fields, please edit your\n` +
+          '  manifest to remove references to the fields that should keep their\n  current managers.\n' +
+          '* You may co-own fields by updating your manifest to match the existing\n' +
+          `  value; in this case, you'll become the manager if the other manager(s)\n` +
+          '  stop managing the field (remove it from their configuration).\n' +
+          'See https://kubernetes.io/docs/reference/using-api/server-side-apply/#conflicts',
       );
     }
     if (error instanceof ApiError && error.code === 415)
@@ -300,7 +317,9 @@ export function* findPrunable(k: Kubectl, kept: readonly Info[]): Task<Prunable[
   if (flags.list('prune-allowlist').length === 0)
     k.klog(
       'W',
-      'prune.go:71] Deprecated: kubectl apply will no longer prune non-namespaced resources by default when used with the --namespace flag in a future release. To preserve the current behaviour, list the resources you want to target explicitly in the --prune-allowlist flag.',
+      'prune.go:71] Deprecated: ' +
+        'kubectl apply will no longer prune non-namespaced resources by default when used with the --namespace flag in a future ' +
+        'release. To preserve the current behaviour, list the resources you want to target explicitly in the --prune-allowlist flag.',
     );
   const names = new Set(kept.map((info) => `${kindName(info.mapping)}/${info.namespace}/${info.name}`));
   const namespaces = new Set([

@@ -38,7 +38,9 @@ export const cpCommand: Command = {
   short: 'Copy files and directories to and from containers',
   long: 'Copy files and folders to and from a container. The container needs a tar.',
   examples:
-    '  # A folder to a pod\n  kubectl cp ./site web:/usr/share/nginx/html\n\n  # A file to a pod\n  kubectl cp ./index.html web:/usr/share/nginx/html/index.html\n\n  # From a container of a pod in another namespace\n  kubectl cp tools/web:/etc/hostname ./name -c main',
+    '  # A folder to a pod\n  kubectl cp ./site web:/usr/share/nginx/html\n\n  # A file to a pod\n' +
+    '  kubectl cp ./index.html web:/usr/share/nginx/html/index.html\n\n' +
+    '  # From a container of a pod in another namespace\n  kubectl cp tools/web:/etc/hostname ./name -c main',
   flags: [
     containerFlag,
     flag.bool('no-preserve', "The copied file/directory's ownership and permissions will not be preserved in the container"),

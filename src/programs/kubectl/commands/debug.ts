@@ -1,4 +1,5 @@
 // kubectl debug: an ephemeral container in a pod, a changed copy of a pod, or a pod in a node's namespaces.
+import { definedFields, omitEmpty } from '../../../api/meta/defined-fields.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { ApiError } from '../../../client/api-error.ts';
 import { parseYaml } from '../../../api/yaml/parse-yaml.ts';
@@ -18,9 +19,14 @@ export const debugCommand: Command = {
   name: 'debug',
   use: 'debug (POD | TYPE[[.VERSION].GROUP]/NAME) [ -- COMMAND [args...] ] [options]',
   short: 'Create debugging sessions for troubleshooting workloads and nodes',
-  long: "Look into a running workload or a node.\n\n  *  A pod: an ephemeral container with your tools joins it, without a restart.\n  *  A pod with --copy-to: a copy of it starts, with another image, another command or one more container.\n  *  A node: a pod starts there in the node's namespaces, with the node's file system at /host.",
+  long:
+    'Look into a running workload or a node.\n\n  *  A pod: an ephemeral container with your tools joins it, without a restart.\n' +
+    '  *  A pod with --copy-to: a copy of it starts, with another image, another command or one more container.\n' +
+    "  *  A node: a pod starts there in the node's namespaces, with the node's file system at /host.",
   examples:
-    '  # A shell beside the container of a pod\n  kubectl debug -it web --image=busybox --target=web\n\n  # A copy with another command\n  kubectl debug web -it --copy-to=web-debug --container=web -- sh\n\n  # A node\n  kubectl debug node/node-1 -it --image=busybox',
+    '  # A shell beside the container of a pod\n  kubectl debug -it web --image=busybox --target=web\n\n' +
+    '  # A copy with another command\n  kubectl debug web -it --copy-to=web-debug --container=web -- sh\n\n' +
+    '  # A node\n  kubectl debug node/node-1 -it --image=busybox',
   flags: [
     ...fileFlags,
     containerFlag,
@@ -86,7 +92,8 @@ function checkFlags(k: Kubectl, args: readonly string[]): void {
   if (!profiles.includes(flags.string('profile'))) throw new CommandError(`unknown profile: ${flags.string('profile')}`);
   if (flags.string('profile') === 'legacy')
     k.err(
-      '--profile=legacy is deprecated and planned to be removed in v1.39. It is recommended to specify other profile, for example "--profile=general".',
+      '--profile=legacy is deprecated and planned to be removed in v1.39. ' +
+        'It is recommended to specify other profile, for example "--profile=general".',
     );
 }
 
@@ -104,12 +111,9 @@ function containerOf(k: Kubectl, name: string, args: readonly string[]): Any {
   const invocation = flags.bool('arguments-only') ? { args } : { command: args };
   return {
     name,
-    ...(flags.string('image') === '' ? {} : { image: flags.string('image') }),
+    ...omitEmpty({ image: flags.string('image') }),
     ...(args.length === 0 ? {} : invocation),
-    ...(env.length === 0 ? {} : { env }),
-    ...(flags.string('image-pull-policy') === '' ? {} : { imagePullPolicy: flags.string('image-pull-policy') }),
-    ...(flags.bool('stdin') ? { stdin: true } : {}),
-    ...(flags.bool('tty') ? { tty: true } : {}),
+    ...omitEmpty({ env, imagePullPolicy: flags.string('image-pull-policy'), stdin: flags.bool('stdin'), tty: flags.bool('tty') }),
     terminationMessagePolicy: 'File',
   };
 }
@@ -168,7 +172,8 @@ function* debugPod(k: Kubectl, pod: Any, args: readonly string[]): Task<void> {
   const target = flags.string('target');
   if (target !== '' && !flags.bool('quiet'))
     k.line(
-      `Targeting container "${target}". If you don't see processes from this container it may be because the container runtime doesn't support this feature.`,
+      `Targeting container "${target}". ` +
+        `If you don't see processes from this container it may be because the container runtime doesn't support this feature.`,
     );
   const container = { ...withProfile(k, containerOf(k, name, args), 'pod'), ...(target === '' ? {} : { targetContainerName: target }) };
   const info = { mapping: podMapping, namespace: pod.metadata.namespace, name: pod.metadata.name };
@@ -206,9 +211,11 @@ function* debugCopy(k: Kubectl, pod: Any, args: readonly string[]): Task<void> {
     const { livenessProbe, readinessProbe, startupProbe, ...rest } = container;
     return {
       ...rest,
-      ...(keeps('keep-liveness') && livenessProbe ? { livenessProbe } : {}),
-      ...(keeps('keep-readiness') && readinessProbe ? { readinessProbe } : {}),
-      ...(keeps('keep-startup') && startupProbe ? { startupProbe } : {}),
+      ...definedFields({
+        livenessProbe: keeps('keep-liveness') ? livenessProbe : undefined,
+        readinessProbe: keeps('keep-readiness') ? readinessProbe : undefined,
+        startupProbe: keeps('keep-startup') ? startupProbe : undefined,
+      }),
     };
   });
   for (const pair of flags.list('set-image')) {
@@ -241,17 +248,20 @@ function* debugCopy(k: Kubectl, pod: Any, args: readonly string[]): Task<void> {
     metadata: {
       name: flags.string('copy-to'),
       namespace: pod.metadata.namespace,
-      ...(keeps('keep-labels') ? { labels: pod.metadata.labels } : {}),
-      ...(keeps('keep-annotations') ? { annotations: pod.metadata.annotations } : {}),
+      ...definedFields({
+        labels: keeps('keep-labels') ? pod.metadata.labels : undefined,
+        annotations: keeps('keep-annotations') ? pod.metadata.annotations : undefined,
+      }),
     },
     spec: {
       ...others,
-      ...(flags.bool('keep-init-containers') && initContainers !== undefined ? { initContainers } : {}),
+      ...definedFields({ initContainers: flags.bool('keep-init-containers') && initContainers !== undefined ? initContainers : undefined }),
       containers,
-      ...((flags.bool('share-processes') && !isOnlyImages) || flags.changed('share-processes')
-        ? { shareProcessNamespace: flags.bool('share-processes') }
-        : {}),
-      ...(flags.bool('same-node') ? { nodeName } : {}),
+      ...definedFields({
+        shareProcessNamespace:
+          (flags.bool('share-processes') && !isOnlyImages) || flags.changed('share-processes') ? flags.bool('share-processes') : undefined,
+        nodeName: flags.bool('same-node') ? nodeName : undefined,
+      }),
     },
   };
   yield* k.call('POST', k.path(podMapping, pod.metadata.namespace), { body: copy, query: { fieldManager: 'kubectl-debug' } });
@@ -275,7 +285,7 @@ function* debugNode(k: Kubectl, node: Any, args: readonly string[]): Task<void> 
     metadata: { name, labels: { 'app.kubernetes.io/managed-by': 'kubectl-debug' } },
     spec: {
       containers: [withProfile(k, { ...containerOf(k, container, args), ...mounts }, 'node')],
-      ...(Object.keys(mounts).length > 0 ? { volumes: [{ name: 'host-root', hostPath: { path: '/' } }] } : {}),
+      ...definedFields({ volumes: Object.keys(mounts).length > 0 ? [{ name: 'host-root', hostPath: { path: '/' } }] : undefined }),
       ...(joins ? { hostNetwork: true, hostPID: true, ...(profile === 'netadmin' ? {} : { hostIPC: true }) } : {}),
       nodeName: node.metadata.name,
       restartPolicy: 'Never',

@@ -1,4 +1,5 @@
 // kubectl delete: deletes, says so, and waits until the objects are really gone.
+import { definedFields } from '../../../api/meta/defined-fields.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { allNamespacesFlag, dryRunFlag, fieldSelectorFlag, fileFlags, selectorFlag, type Command } from '../command.ts';
 import { itemsOf, listAll, resolveWanted } from '../builder.ts';
@@ -23,9 +24,13 @@ export const deleteCommand: Command = {
   name: 'delete',
   use: 'delete ([-f FILENAME] | [-k DIRECTORY] | TYPE [(NAME | -l label | --all)]) [options]',
   short: 'Delete resources by file names, stdin, resources and names, or by resources and label selector',
-  long: 'Delete resources by file names, stdin, resources and names, or by resources and label selector.\n\nThe command waits until the objects are gone (--wait=false does not). A pod gets its grace period to end;\n--grace-period=0 --force removes it from the API at once, without waiting for its node.',
+  long:
+    'Delete resources by file names, stdin, resources and names, or by resources and label selector.\n\n' +
+    'The command waits until the objects are gone (--wait=false does not). A pod gets its grace period to end;\n' +
+    '--grace-period=0 --force removes it from the API at once, without waiting for its node.',
   examples:
-    '  # Delete a pod\n  kubectl delete pod web\n\n  # Delete what a file declares\n  kubectl delete -f web.yaml\n\n  # Delete by label\n  kubectl delete pods,services -l app=web',
+    '  # Delete a pod\n  kubectl delete pod web\n\n  # Delete what a file declares\n' +
+    '  kubectl delete -f web.yaml\n\n  # Delete by label\n  kubectl delete pods,services -l app=web',
   flags: [
     ...fileFlags,
     selectorFlag,
@@ -84,7 +89,8 @@ export const deleteCommand: Command = {
     const { doomed: target, errors } = yield* collect(k, selecting);
     if (force && grace === 0 && dryRun === 'none')
       k.err(
-        'Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.',
+        'Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. ' +
+          'The resource may continue to run on the cluster indefinitely.',
       );
     yield* deleteAll(k, target, errors, { grace, policy: policies[cascade], dryRun, ignoreNotFound, quietName: output === 'name' });
   },
@@ -149,9 +155,9 @@ export function* deleteAll(k: Kubectl, target: readonly DeleteTarget[], errors: 
         body: {
           kind: 'DeleteOptions',
           apiVersion: 'v1',
-          ...(settings.grace >= 0 ? { gracePeriodSeconds: settings.grace } : {}),
+          ...definedFields({ gracePeriodSeconds: settings.grace >= 0 ? settings.grace : undefined }),
           propagationPolicy: settings.policy,
-          ...(settings.dryRun === 'server' ? { dryRun: ['All'] } : {}),
+          ...definedFields({ dryRun: settings.dryRun === 'server' ? ['All'] : undefined }),
         },
       });
       deleted.push({ doomed: each, uid: answer?.details?.uid ?? answer?.metadata?.uid ?? '' });

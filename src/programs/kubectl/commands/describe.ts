@@ -12,7 +12,9 @@ export const describeCommand: Command = {
   name: 'describe',
   use: 'describe (-f FILENAME | TYPE [NAME_PREFIX | -l label] | TYPE/NAME) [options]',
   short: 'Show details of a specific resource or group of resources',
-  long: 'Show details of a specific resource or group of resources: the object, what belongs to it, and its events. A name may be the\nbeginning of several.\n\nUse "kubectl api-resources" for a complete list of supported resources.',
+  long:
+    'Show details of a specific resource or group of resources: the object, what belongs to it, and its events. A name may be the\n' +
+    'beginning of several.\n\nUse "kubectl api-resources" for a complete list of supported resources.',
   examples: '  # A pod, with its events\n  kubectl describe pod web\n\n  # All pods with a label\n  kubectl describe pods -l app=web',
   flags: [
     ...fileFlags,

@@ -18,7 +18,9 @@ export const diffCommand: Command = {
   name: 'diff',
   use: 'diff -f FILENAME [options]',
   short: 'Diff the live version against a would-be applied version',
-  long: 'Diff the live version against a would-be applied version.\n\nExit status: 0 no differences, 1 differences were found, more than 1 an error.',
+  long:
+    'Diff the live version against a would-be applied version.\n\n' +
+    'Exit status: 0 no differences, 1 differences were found, more than 1 an error.',
   flags: [
     ...fileFlags,
     selectorFlag,
@@ -142,7 +144,8 @@ function* bothSides(k: Kubectl, info: Info): Task<Sides> {
     if (last)
       k.klog(
         'W',
-        `diff.go:723] Object (${info.mapping.group}/${info.mapping.version}, Kind=${info.mapping.kind}: ${info.name}) keeps changing, diffing without lock`,
+        `diff.go:723] Object (${info.mapping.group}/${info.mapping.version}, Kind=${info.mapping.kind}: ` +
+          `${info.name}) keeps changing, diffing without lock`,
       );
     try {
       return { before: live === undefined ? undefined : named(live), after: named(yield* merged(k, info, live, last)) };

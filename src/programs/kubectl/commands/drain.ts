@@ -1,4 +1,5 @@
 // kubectl cordon | uncordon | drain.
+import { definedFields } from '../../../api/meta/defined-fields.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { ApiError } from '../../../client/api-error.ts';
 import { parseSelector } from '../../../api/meta/labels.ts';
@@ -63,7 +64,9 @@ export const drainCommand: Command = {
   name: 'drain',
   use: 'drain NODE [options]',
   short: 'Drain node in preparation for maintenance',
-  long: 'Drain node in preparation for maintenance: the node is marked unschedulable, then its pods are evicted, as far as their\nPodDisruptionBudgets allow. Pods of DaemonSets stay (--ignore-daemonsets must say so), mirror pods cannot be evicted.',
+  long:
+    'Drain node in preparation for maintenance: the node is marked unschedulable, then its pods are evicted, as far as their\n' +
+    'PodDisruptionBudgets allow. Pods of DaemonSets stay (--ignore-daemonsets must say so), mirror pods cannot be evicted.',
   examples: '  # Empty a node\n  kubectl drain w1-k8s --ignore-daemonsets --delete-emptydir-data',
   flags: [
     dryRunFlag,
@@ -80,7 +83,8 @@ export const drainCommand: Command = {
     flag.bool('force', 'Continue even if there are pods that do not declare a controller.'),
     flag.int(
       'grace-period',
-      'Period of time in seconds given to each pod to terminate gracefully. If negative, the default value specified in the pod will be used.',
+      'Period of time in seconds given to each pod to terminate gracefully. ' +
+        'If negative, the default value specified in the pod will be used.',
       { value: '-1' },
     ),
     flag.bool('ignore-daemonsets', 'Ignore DaemonSet-managed pods.'),
@@ -228,7 +232,7 @@ function* catchError(task: Task<void>): Task<unknown> {
 
 function deleteOptions(k: Kubectl, dryRun: DryRun): Any {
   const grace = k.flags.int('grace-period');
-  return { ...(grace >= 0 ? { gracePeriodSeconds: grace } : {}), ...(dryRun === 'server' ? { dryRun: ['All'] } : {}) };
+  return definedFields({ gracePeriodSeconds: grace >= 0 ? grace : undefined, dryRun: dryRun === 'server' ? ['All'] : undefined });
 }
 
 /** Retries every five seconds while a disruption budget blocks the eviction. */

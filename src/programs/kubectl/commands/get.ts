@@ -16,15 +16,25 @@ import { watch } from './get-watch.ts';
 
 export const getCommand: Command = {
   name: 'get',
-  use: 'get [(-o|--output=)json|yaml|kyaml|name|go-template|go-template-file|template|templatefile|jsonpath|jsonpath-as-json|jsonpath-file|custom-columns|custom-columns-file|wide] (TYPE[.VERSION][.GROUP] [NAME | -l label] | TYPE[.VERSION][.GROUP]/NAME ...) [flags] [options]',
+  use:
+    'get [(-o|--output=)json|yaml|kyaml|name|go-template|go-template-file|template|templatefile|' +
+    'jsonpath|jsonpath-as-json|jsonpath-file|custom-columns|custom-columns-file|wide] ' +
+    '(TYPE[.VERSION][.GROUP] [NAME | -l label] | TYPE[.VERSION][.GROUP]/NAME ...) [flags] [options]',
   short: 'Display one or many resources',
-  long: 'Display one or many resources.\n\nPrints a table of the most important fields. Narrow the list with a label selector (-l), a field selector, or names;\nwithout -n the namespace of the current context is used, with -A all of them.\n\nUse "kubectl api-resources" for a complete list of supported resources.',
+  long:
+    'Display one or many resources.\n\nPrints a table of the most important fields. ' +
+    'Narrow the list with a label selector (-l), a field selector, or names;\n' +
+    'without -n the namespace of the current context is used, with -A all of them.\n\n' +
+    'Use "kubectl api-resources" for a complete list of supported resources.',
   examples:
-    '  # All pods of the namespace\n  kubectl get pods\n\n  # ... with node and address\n  kubectl get pods -o wide\n\n  # One Deployment as YAML\n  kubectl get deployment web -o yaml\n\n  # A single field of each pod\n  kubectl get pods -o jsonpath=\'{range .items[*]}{.metadata.name}{"\\n"}{end}\'\n\n  # Watch pods change\n  kubectl get pods -w',
+    '  # All pods of the namespace\n  kubectl get pods\n\n  # ... with node and address\n  kubectl get pods -o wide\n\n' +
+    '  # One Deployment as YAML\n  kubectl get deployment web -o yaml\n\n  # A single field of each pod\n' +
+    '  kubectl get pods -o jsonpath=\'{range .items[*]}{.metadata.name}{"\\n"}{end}\'\n\n  # Watch pods change\n  kubectl get pods -w',
   flags: [
     flag.string(
       'output',
-      'Output format. One of: (json, yaml, kyaml, name, go-template, go-template-file, template, templatefile, jsonpath, jsonpath-as-json, jsonpath-file, custom-columns, custom-columns-file, wide).',
+      'Output format. One of: (json, yaml, kyaml, name, go-template, go-template-file, template, ' +
+        'templatefile, jsonpath, jsonpath-as-json, jsonpath-file, custom-columns, custom-columns-file, wide).',
       { short: 'o' },
     ),
     flag.string('template', 'Template string or path to template file to use when -o=go-template, -o=go-template-file.'),
@@ -66,7 +76,8 @@ export const getCommand: Command = {
     if (flags.args.length === 0 && !filesGiven(k)) {
       k.err('You must specify the type of resource to get. Use "kubectl api-resources" for a complete list of supported resources.\n\n');
       throw new CommandError(
-        'Required resource not specified.\nUse "kubectl explain <resource>" for a detailed description of that resource (e.g. kubectl explain pods).\nSee \'kubectl get -h\' for help and examples',
+        'Required resource not specified.\nUse "kubectl explain <resource>" for a detailed description of that resource (e.g. ' +
+          "kubectl explain pods).\nSee 'kubectl get -h' for help and examples",
       );
     }
     if (flags.bool('show-labels') && !['', 'wide'].includes(flags.string('output')))
@@ -156,14 +167,11 @@ function* raw(k: Kubectl, uri: string): Task<number> {
 }
 
 class Get {
-  private readonly k: Kubectl;
-  private readonly options: ListOptions;
-  private readonly printer: ObjectPrinter | undefined;
-  constructor(k: Kubectl, options: ListOptions, printer: ObjectPrinter | undefined) {
-    this.k = k;
-    this.options = options;
-    this.printer = printer;
-  }
+  constructor(
+    private readonly k: Kubectl,
+    private readonly options: ListOptions,
+    private readonly printer: ObjectPrinter | undefined,
+  ) {}
 
   private isIgnored(error: unknown): boolean {
     return this.k.flags.bool('ignore-not-found') && (error as { status?: { reason?: string } }).status?.reason === 'NotFound';

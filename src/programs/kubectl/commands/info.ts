@@ -1,4 +1,5 @@
 // kubectl api-resources | api-versions | cluster-info | version | options | completion | plugin | kustomize
+import { omitEmpty } from '../../../api/meta/defined-fields.ts';
 import { ascending } from '../../../api/meta/order.ts';
 import { printYaml } from '../../../api/yaml/print-yaml.ts';
 import type { Command } from '../command.ts';
@@ -35,7 +36,8 @@ export const apiResourcesCommand: Command = {
     const output = flags.string('output');
     if (!['', 'wide', 'name', 'json', 'yaml', 'kyaml'].includes(output))
       throw new CommandError(
-        `unable to match a printer suitable for the output format ${JSON.stringify(output)}, allowed formats are: json,kyaml,name,wide,yaml`,
+        `unable to match a printer suitable for the output format ${JSON.stringify(output)}, allowed formats are: ` +
+          'json,kyaml,name,wide,yaml',
       );
     const sort = flags.string('sort-by');
     if (sort !== '' && sort !== 'name' && sort !== 'kind') throw new CommandError(`--sort-by accepts only name or kind`);
@@ -67,12 +69,11 @@ export const apiResourcesCommand: Command = {
           name: each.resource,
           singularName: each.singular,
           namespaced: each.namespaced,
-          ...(each.group === '' ? {} : { group: each.group }),
+          ...omitEmpty({ group: each.group }),
           version: each.version,
           kind: each.kind,
           verbs: [...each.verbs].sort(),
-          ...(each.shortNames.length === 0 ? {} : { shortNames: each.shortNames }),
-          ...(each.categories.length === 0 ? {} : { categories: each.categories }),
+          ...omitEmpty({ shortNames: each.shortNames, categories: each.categories }),
         })),
       };
       if (output === 'json') k.out(`${goJsonIndent(list, false)}\n`);
@@ -117,7 +118,8 @@ export const clusterInfoCommand: Command = {
       const port = service.spec.ports?.[0];
       const suffix = port === undefined ? '' : `:${port.name === undefined || port.name === '' ? port.port : port.name}`;
       k.line(
-        `${name} is running at ${k.target.server}/api/v1/namespaces/${service.metadata.namespace}/services/${service.metadata.name}${suffix}/proxy`,
+        `${name} is running at ` +
+          `${k.target.server}/api/v1/namespaces/${service.metadata.namespace}/services/${service.metadata.name}${suffix}/proxy`,
       );
     }
     k.line("\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.");

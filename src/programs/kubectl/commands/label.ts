@@ -1,4 +1,5 @@
 // kubectl label and kubectl annotate.
+import { omitEmpty } from '../../../api/meta/defined-fields.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { isValidLabelValue } from '../../../api/meta/names.ts';
 import {
@@ -128,7 +129,7 @@ function* changeMetadata(k: Kubectl, what: 'label' | 'annotation'): Task<void> {
         metadata: {
           ...noted.metadata,
           ...(isChange ? { [field]: what === 'label' ? patch : { ...patch, ...(noted.metadata as Any)?.annotations } } : {}),
-          ...(flags.string('resource-version') === '' ? {} : { resourceVersion: flags.string('resource-version') }),
+          ...omitEmpty({ resourceVersion: flags.string('resource-version') }),
         },
       };
       if (dryRun !== 'client' && (isChange || what === 'label'))
@@ -157,7 +158,8 @@ export const labelCommand: Command = {
   use: 'label [--overwrite] (-f FILENAME | TYPE NAME) KEY_1=VAL_1 ... KEY_N=VAL_N [--resource-version=version] [options]',
   short: 'Update the labels on a resource',
   examples:
-    '  # Set a label\n  kubectl label pod web tier=front\n\n  # Change it\n  kubectl label pod web tier=back --overwrite\n\n  # Remove it\n  kubectl label pod web tier-',
+    '  # Set a label\n  kubectl label pod web tier=front\n\n  # Change it\n' +
+    '  kubectl label pod web tier=back --overwrite\n\n  # Remove it\n  kubectl label pod web tier-',
   flags: [...shared, fieldManagerFlag('kubectl-label')],
   *run(k) {
     yield* changeMetadata(k, 'label');

@@ -32,9 +32,12 @@ export const patchCommand: Command = {
   name: 'patch',
   use: 'patch (-f FILENAME | TYPE NAME) [-p PATCH|--patch-file FILE] [options]',
   short: 'Update fields of a resource',
-  long: 'Update fields of a resource using strategic merge patch, a JSON merge patch, or a JSON patch.\n\nJSON and YAML formats are accepted.',
+  long:
+    'Update fields of a resource using strategic merge patch, a JSON merge patch, or a JSON patch.\n\n' +
+    'JSON and YAML formats are accepted.',
   examples:
-    '  # Change a field\n  kubectl patch deployment web -p \'{"spec":{"replicas":3}}\'\n\n  # A JSON patch\n  kubectl patch deployment web --type=json -p \'[{"op":"replace","path":"/spec/replicas","value":1}]\'',
+    '  # Change a field\n  kubectl patch deployment web -p \'{"spec":{"replicas":3}}\'\n\n  # A JSON patch\n' +
+    '  kubectl patch deployment web --type=json -p \'[{"op":"replace","path":"/spec/replicas","value":1}]\'',
   flags: [
     recordFlag,
     ...fileFlags,
@@ -162,7 +165,8 @@ export const replaceCommand: Command = {
   use: 'replace -f FILENAME [options]',
   short: 'Replace a resource by file name or stdin',
   examples:
-    '  # Replace with what a file says\n  kubectl replace -f web.yaml\n\n  # Delete and create again\n  kubectl replace --force -f web.yaml',
+    '  # Replace with what a file says\n  kubectl replace -f web.yaml\n\n' +
+    '  # Delete and create again\n  kubectl replace --force -f web.yaml',
   flags: [
     recordFlag,
     ...fileFlags,

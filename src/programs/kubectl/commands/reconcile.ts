@@ -38,7 +38,9 @@ function ruleCovers(granted: Rule, wanted: Rule): boolean {
 const missingFrom = (granted: readonly Rule[], wanted: readonly Rule[]): Rule[] =>
   wanted.flatMap(atomicRules).filter((rule) => !granted.some((other) => ruleCovers(other, rule)));
 const ruleText = (rule: Rule): string =>
-  `{Verbs:[${(rule.verbs ?? []).join(' ')}] APIGroups:[${(rule.apiGroups ?? []).join(' ')}] Resources:[${(rule.resources ?? []).join(' ')}] ResourceNames:[${(rule.resourceNames ?? []).join(' ')}] NonResourceURLs:[${(rule.nonResourceURLs ?? []).join(' ')}]}`;
+  `{Verbs:[${(rule.verbs ?? []).join(' ')}] APIGroups:[${(rule.apiGroups ?? []).join(' ')}] ` +
+  `Resources:[${(rule.resources ?? []).join(' ')}] ResourceNames:[${(rule.resourceNames ?? []).join(' ')}] ` +
+  `NonResourceURLs:[${(rule.nonResourceURLs ?? []).join(' ')}]}`;
 const subjectKey = (subject: Any): string => `${subject.kind} ${subject.namespace ?? ''} ${subject.name}`;
 const subjectText = (subject: Any): string =>
   `{Kind:${subject.kind} APIGroup:${subject.apiGroup ?? ''} Name:${subject.name} Namespace:${subject.namespace ?? ''}}`;
@@ -47,7 +49,10 @@ export const reconcileCommand: Command = {
   name: 'reconcile',
   use: 'auth reconcile -f FILENAME [options]',
   short: 'Reconciles rules for RBAC role, role binding, cluster role, and cluster role binding objects',
-  long: 'Brings roles and bindings to what a file says. Missing objects are created, missing rules and subjects added; what is there beyond that is\nremoved only with --remove-extra-permissions and --remove-extra-subjects. A binding to another role is deleted and made again.',
+  long:
+    'Brings roles and bindings to what a file says. Missing objects are created, missing rules and subjects added; ' +
+    'what is there beyond that is\n' +
+    'removed only with --remove-extra-permissions and --remove-extra-subjects. A binding to another role is deleted and made again.',
   flags: [
     ...fileFlags,
     ...outputFlags,

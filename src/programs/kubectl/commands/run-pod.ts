@@ -1,5 +1,5 @@
 // kubectl run and kubectl expose.
-import { definedFields } from '../../../api/meta/defined-fields.ts';
+import { definedFields, nonEmpty, omitEmpty } from '../../../api/meta/defined-fields.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { parseYaml, YamlError } from '../../../api/yaml/parse-yaml.ts';
 import { applyStrategicPatch } from '../../../api/meta/patch/strategic.ts';
@@ -30,7 +30,8 @@ const serviceRef = { group: '', version: 'v1', resource: 'services', kind: 'Serv
 /** [domain/]path[:tag][@digest], as the distribution project writes images: only a domain may have capitals. */
 const part = '[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*';
 const reference = new RegExp(
-  `^(?:(?:[a-zA-Z0-9](?:[a-zA-Z0-9-]*[a-zA-Z0-9])?(?:\\.[a-zA-Z0-9](?:[a-zA-Z0-9-]*[a-zA-Z0-9])?)*|\\[[a-fA-F0-9:]+\\])(?::[0-9]+)?/)?${part}(?:/${part})*(?::\\w[\\w.-]{0,127})?(?:@[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*:[0-9a-fA-F]{32,})?$`,
+  '^(?:(?:[a-zA-Z0-9](?:[a-zA-Z0-9-]*[a-zA-Z0-9])?(?:\\.[a-zA-Z0-9](?:[a-zA-Z0-9-]*[a-zA-Z0-9])?)*|\\[[a-fA-F0-9:]+\\])(?::[0-9]+)?/)?' +
+    `${part}(?:/${part})*(?::\\w[\\w.-]{0,127})?(?:@[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*:[0-9a-fA-F]{32,})?$`,
 );
 
 function withOverrides(k: Kubectl, object: Any): Any {
@@ -61,10 +62,13 @@ function mergeJson(base: Any, patch: Any): Any {
 
 export const runCommand: Command = {
   name: 'run',
-  use: 'run NAME --image=image [--env="key=value"] [--port=port] [--dry-run=server|client] [--overrides=inline-json] [--command] -- [COMMAND] [args...] [options]',
+  use:
+    'run NAME --image=image [--env="key=value"] [--port=port] [--dry-run=server|client] ' +
+    '[--overrides=inline-json] [--command] -- [COMMAND] [args...] [options]',
   short: 'Run a particular image on the cluster',
   examples:
-    '  # A pod\n  kubectl run web --image=nginx\n\n  # A shell that is removed afterwards\n  kubectl run -it --rm tmp --image=busybox --restart=Never -- sh',
+    '  # A pod\n  kubectl run web --image=nginx\n\n  # A shell that is removed afterwards\n' +
+    '  kubectl run -it --rm tmp --image=busybox --restart=Never -- sh',
   flags: [
     recordFlag,
     ...outputFlags,
@@ -76,7 +80,8 @@ export const runCommand: Command = {
     flag.bool('attach', "If true, wait for the Pod to start running, and then attach to the Pod as if 'kubectl attach ...' were called."),
     flag.bool(
       'command',
-      "If true and extra arguments are present, use them as the 'command' field in the container, rather than the 'args' field which is the default.",
+      "If true and extra arguments are present, use them as the 'command' field in the container, " +
+        "rather than the 'args' field which is the default.",
     ),
     flag.array('env', 'Environment variables to set in the container.'),
     flag.bool('expose', 'If true, create a ClusterIP service associated with the pod. Requires `--port`.'),
@@ -181,21 +186,24 @@ function podOf(k: Kubectl, name: string, image: string): Any {
     return { name: pair.slice(0, equals), value: pair.slice(equals + 1) };
   });
   const args = flags.args.slice(1);
-  const resources = {
-    ...(flags.string('limits') === '' ? {} : { limits: parseList(flags.string('limits')) }),
-    ...(flags.string('requests') === '' ? {} : { requests: parseList(flags.string('requests')) }),
-  };
+  const resources = definedFields({
+    limits: flags.string('limits') === '' ? undefined : parseList(flags.string('limits')),
+    requests: flags.string('requests') === '' ? undefined : parseList(flags.string('requests')),
+  });
+  const port = flags.string('port');
   const container = {
-    ...(args.length > 0 ? { [flags.bool('command') ? 'command' : 'args']: [...args] } : {}),
-    ...(env.length > 0 ? { env } : {}),
+    ...omitEmpty({ [flags.bool('command') ? 'command' : 'args']: [...args], env }),
     image,
-    ...(flags.string('image-pull-policy') === '' ? {} : { imagePullPolicy: flags.string('image-pull-policy') }),
+    ...omitEmpty({ imagePullPolicy: flags.string('image-pull-policy') }),
     name,
-    ...(flags.string('port') === '' ? {} : { ports: [{ containerPort: Number(flags.string('port')) }] }),
+    ...omitEmpty({ ports: port !== '' && [{ containerPort: Number(port) }] }),
     resources,
-    ...(flags.bool('privileged') ? { securityContext: { privileged: true } } : {}),
-    ...(flags.bool('stdin') ? { stdin: true, ...(flags.bool('leave-stdin-open') ? {} : { stdinOnce: true }) } : {}),
-    ...(flags.bool('tty') ? { tty: true } : {}),
+    ...omitEmpty({
+      securityContext: flags.bool('privileged') && { privileged: true },
+      stdin: flags.bool('stdin'),
+      stdinOnce: flags.bool('stdin') && !flags.bool('leave-stdin-open'),
+      tty: flags.bool('tty'),
+    }),
   };
   return {
     apiVersion: 'v1',
@@ -272,10 +280,13 @@ function* waitAndAttach(k: Kubectl, pod: Any, stdin: boolean, tty: boolean): Tas
 
 export const exposeCommand: Command = {
   name: 'expose',
-  use: 'expose (-f FILENAME | TYPE NAME) [--port=port] [--protocol=TCP|UDP|SCTP] [--target-port=number-or-name] [--name=name] [--external-ip=external-ip-of-service] [--type=type] [options]',
+  use:
+    'expose (-f FILENAME | TYPE NAME) [--port=port] [--protocol=TCP|UDP|SCTP] [--target-port=number-or-name] ' +
+    '[--name=name] [--external-ip=external-ip-of-service] [--type=type] [options]',
   short: 'Take a replication controller, service, deployment or pod and expose it as a new Kubernetes service',
   examples:
-    '  # A Service for a Deployment\n  kubectl expose deployment web --port=80\n\n  # ... reachable on each node\n  kubectl expose deployment web --port=80 --type=NodePort --name=web-np',
+    '  # A Service for a Deployment\n  kubectl expose deployment web --port=80\n\n' +
+    '  # ... reachable on each node\n  kubectl expose deployment web --port=80 --type=NodePort --name=web-np',
   flags: [
     recordFlag,
     ...fileFlags,
@@ -345,10 +356,12 @@ export const exposeCommand: Command = {
         kind: 'Service',
         metadata: { ...(labels === undefined ? {} : { labels }), name },
         spec: {
-          ...(flags.string('cluster-ip') === '' ? {} : { clusterIP: flags.string('cluster-ip') }),
-          ...(flags.string('external-ip') === '' ? {} : { externalIPs: [flags.string('external-ip')] }),
-          ...(flags.string('load-balancer-ip') === '' ? {} : { loadBalancerIP: flags.string('load-balancer-ip') }),
-          ...(specPorts.length > 0 ? { ports: specPorts } : {}),
+          ...definedFields({
+            clusterIP: flags.string('cluster-ip') || undefined,
+            externalIPs: flags.string('external-ip') === '' ? undefined : [flags.string('external-ip')],
+            loadBalancerIP: flags.string('load-balancer-ip') || undefined,
+            ports: nonEmpty(specPorts),
+          }),
           selector,
           ...definedFields({ sessionAffinity: flags.string('session-affinity') || undefined, type: type || undefined }),
         },

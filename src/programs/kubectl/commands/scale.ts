@@ -1,4 +1,5 @@
 // kubectl scale and kubectl autoscale.
+import { definedFields, nonEmpty } from '../../../api/meta/defined-fields.ts';
 import { ApiError } from '../../../client/api-error.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { dryRunFlag, fieldManagerFlag, fileFlags, outputFlags, recordFlag, saveConfigFlag, selectorFlag } from '../command.ts';
@@ -18,7 +19,8 @@ export const scaleCommand: Command = {
   use: 'scale [--resource-version=version] [--current-replicas=count] --replicas=COUNT (-f FILENAME | TYPE NAME) [options]',
   short: 'Set a new size for a deployment, replica set, or replication controller',
   examples:
-    '  # Five replicas\n  kubectl scale deployment web --replicas=5\n\n  # Only if there are three now\n  kubectl scale deployment web --current-replicas=3 --replicas=5',
+    '  # Five replicas\n  kubectl scale deployment web --replicas=5\n\n' +
+    '  # Only if there are three now\n  kubectl scale deployment web --current-replicas=3 --replicas=5',
   flags: [
     recordFlag,
     ...fileFlags,
@@ -129,7 +131,8 @@ export const autoscaleCommand: Command = {
         !['Deployment', 'ReplicaSet', 'StatefulSet', 'ReplicationController'].includes(info.mapping.kind)
       )
         throw new CommandError(
-          `cannot autoscale a ${info.mapping.kind}: could not find scale subresource for ${info.mapping.group}/${info.mapping.version}, Resource=${info.mapping.resource} in discovery information`,
+          `cannot autoscale a ${info.mapping.kind}: could not find scale subresource for ` +
+            `${info.mapping.group}/${info.mapping.version}, Resource=${info.mapping.resource} in discovery information`,
         );
       const metrics: Any[] = [];
       for (const name of ['cpu', 'memory']) {
@@ -152,8 +155,7 @@ export const autoscaleCommand: Command = {
         spec: {
           scaleTargetRef: { apiVersion: apiVersionOf(info.mapping), kind: info.mapping.kind, name: info.name },
           maxReplicas: flags.int('max'),
-          ...(flags.int('min') > 0 ? { minReplicas: flags.int('min') } : {}),
-          ...(metrics.length === 0 ? {} : { metrics }),
+          ...definedFields({ minReplicas: flags.int('min') > 0 ? flags.int('min') : undefined, metrics: nonEmpty(metrics) }),
         },
         status: { currentMetrics: null, desiredReplicas: 0 },
       };

@@ -52,7 +52,9 @@ export const taintCommand: Command = {
   short: 'Update the taints on one or more nodes',
   long: 'Update the taints on one or more nodes. A taint is a key, a value and an effect: NoSchedule, PreferNoSchedule or NoExecute.',
   examples:
-    '  # Keep pods without a toleration away\n  kubectl taint nodes w1-k8s dedicated=gpu:NoSchedule\n\n  # Remove the taint\n  kubectl taint nodes w1-k8s dedicated:NoSchedule-\n\n  # Remove all taints with this key\n  kubectl taint nodes w1-k8s dedicated-',
+    '  # Keep pods without a toleration away\n  kubectl taint nodes w1-k8s dedicated=gpu:NoSchedule\n\n  # Remove the taint\n' +
+    '  kubectl taint nodes w1-k8s dedicated:NoSchedule-\n\n' +
+    '  # Remove all taints with this key\n  kubectl taint nodes w1-k8s dedicated-',
   flags: [
     ...outputFlags,
     selectorFlag,

@@ -69,9 +69,13 @@ const topPods: Command = {
   aliases: ['pods', 'po'],
   use: 'top pod [NAME | -l label] [options]',
   short: 'Display resource (CPU/memory) usage of pods',
-  long: 'Display what pods use of CPU and memory.\n\n Figures come some time after a pod was created: the metrics server has to look twice.',
+  long:
+    'Display what pods use of CPU and memory.\n\n' +
+    ' Figures come some time after a pod was created: the metrics server has to look twice.',
   examples:
-    '  # Of all pods in the namespace\n  kubectl top pod\n\n  # Of one pod, each container by itself\n  kubectl top pod POD_NAME --containers\n\n  # Of the pods with a label, the hungriest first\n  kubectl top pod -l name=myLabel --sort-by=memory',
+    '  # Of all pods in the namespace\n  kubectl top pod\n\n  # Of one pod, each container by itself\n' +
+    '  kubectl top pod POD_NAME --containers\n\n  # Of the pods with a label, the hungriest first\n' +
+    '  kubectl top pod -l name=myLabel --sort-by=memory',
   flags: [
     allNamespacesFlag,
     selectorFlag,

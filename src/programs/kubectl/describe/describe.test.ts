@@ -29,12 +29,15 @@ describe('descriptions', () => {
     });
     expect(text).toContain('Access Modes:    RWO,RWX\n');
     expect(text).toContain(
-      '    FSType:            xfs\n    VolumeHandle:      h\n    ReadOnly:          false\n    VolumeAttributes:      a=2\n                           b=1\n',
+      '    FSType:            xfs\n    VolumeHandle:      h\n    ReadOnly:          false\n' +
+        '    VolumeAttributes:      a=2\n                           b=1\n',
     );
     expect(
       described('', 'PersistentVolume', { spec: { iscsi: { iqn: 'q', lun: 0, secretRef: { name: 's', namespace: 'n' } } } }),
     ).toContain(
-      '    ISCSIInterface      \n    FSType:             \n    ReadOnly:           false\n    Portals:            []\n    DiscoveryCHAPAuth:  false\n    SessionCHAPAuth:    false\n    SecretRef:          &SecretReference{Name:s,Namespace:n,}\n    InitiatorName:      <none>\n',
+      '    ISCSIInterface      \n    FSType:             \n    ReadOnly:           false\n' +
+        '    Portals:            []\n    DiscoveryCHAPAuth:  false\n    SessionCHAPAuth:    false\n' +
+        '    SecretRef:          &SecretReference{Name:s,Namespace:n,}\n    InitiatorName:      <none>\n',
     );
   });
   it('tell of every kind of metric', () => {

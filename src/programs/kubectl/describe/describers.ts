@@ -83,11 +83,9 @@ export const withoutEvents = new Set([
 
 export function* eventsFor(k: Kubectl, object: Any): Task<readonly Any[]> {
   const { name, namespace, uid } = object.metadata;
-  const fields = [
-    `involvedObject.name=${name}`,
-    ...(namespace === undefined ? [] : [`involvedObject.namespace=${namespace}`]),
-    ...(object.kind === undefined ? [] : [`involvedObject.kind=${object.kind}`]),
-  ];
+  const fields = [`involvedObject.name=${name}`];
+  if (namespace !== undefined) fields.push(`involvedObject.namespace=${namespace}`);
+  if (object.kind !== undefined) fields.push(`involvedObject.kind=${object.kind}`);
   // A node's events carry its name as their subject's uid; a mirror pod's the uid that its kubelet gave it.
   const known = object.kind === 'Pod' ? (object.metadata.annotations?.['kubernetes.io/config.mirror'] ?? uid) : uid;
   if (object.kind !== 'Node' && known !== undefined) fields.push(`involvedObject.uid=${known}`);

@@ -6,11 +6,12 @@ import type { Any } from '../kubectl.ts';
 import { TabWriter } from '../printers/tab-writer.ts';
 
 export class DescribeWriter {
-  private readonly tabs: Pick<TabWriter, 'write' | 'flush'>;
   private readonly indent: number;
 
-  constructor(tabs: Pick<TabWriter, 'write' | 'flush'> = new TabWriter({ minWidth: 0, padding: 2 }), indent = 0) {
-    this.tabs = tabs;
+  constructor(
+    private readonly tabs: Pick<TabWriter, 'write' | 'flush'> = new TabWriter({ minWidth: 0, padding: 2 }),
+    indent = 0,
+  ) {
     this.indent = indent;
   }
   /** Writes into the same text, with every piece behind `level` more. */

@@ -10,10 +10,13 @@ const build = (files: Readonly<Record<string, string>>, folder: string): Any[] =
 
 const base = {
   '/base/kustomization.yaml':
-    'resources: [web.yaml]\nconfigMapGenerator:\n- {name: conf, literals: [a=b, c=d], files: [f.txt]}\nimages: [{name: nginx, newTag: "1.28"}]\nlabels: [{pairs: {team: x}, includeSelectors: true}]\ncommonAnnotations: {note: hi}\n',
+    'resources: [web.yaml]\nconfigMapGenerator:\n- {name: conf, literals: [a=b, c=d], files: [f.txt]}\n' +
+    'images: [{name: nginx, newTag: "1.28"}]\nlabels: [{pairs: {team: x}, includeSelectors: true}]\ncommonAnnotations: {note: hi}\n',
   '/base/f.txt': 'hello\n',
   '/base/web.yaml':
-    'apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web}\nspec: {replicas: 1, selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {containers: [{name: main, image: "nginx:1.27", envFrom: [{configMapRef: {name: conf}}]}]}}}\n---\napiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec: {selector: {app: web}, ports: [{port: 80}]}\n',
+    'apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web}\nspec: {replicas: 1, selector: {matchLabels: {app: web}}, template: ' +
+    '{metadata: {labels: {app: web}}, spec: {containers: [{name: main, image: "nginx:1.27", envFrom: [{configMapRef: {name: ' +
+    'conf}}]}]}}}\n---\napiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec: {selector: {app: web}, ports: [{port: 80}]}\n',
 };
 
 describe('kustomize', () => {
@@ -31,9 +34,12 @@ describe('kustomize', () => {
     const over = {
       ...base,
       '/over/kustomization.yaml':
-        'resources: [../base]\nnamePrefix: dev-\nnamespace: dev\nreplicas: [{name: web, count: 3}]\nconfigMapGenerator: [{name: conf, behavior: merge, literals: [e=f]}]\npatches:\n- path: p.yaml\n- {target: {kind: Service}, patch: "[{op: replace, path: /spec/ports/0/port, value: 81}]"}\n',
+        'resources: [../base]\nnamePrefix: dev-\nnamespace: dev\nreplicas: [{name: web, count: 3}]\n' +
+        'configMapGenerator: [{name: conf, behavior: merge, literals: [e=f]}]\npatches:\n- path: p.yaml\n' +
+        '- {target: {kind: Service}, patch: "[{op: replace, path: /spec/ports/0/port, value: 81}]"}\n',
       '/over/p.yaml':
-        'apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web}\nspec: {template: {spec: {containers: [{name: side, image: busybox}]}}}\n',
+        'apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web}\n' +
+        'spec: {template: {spec: {containers: [{name: side, image: busybox}]}}}\n',
     };
     const [config, service, deployment] = build(over, '/over');
     expect(config.data).toEqual({ a: 'b', c: 'd', 'f.txt': 'hello\n', e: 'f' });
@@ -52,9 +58,12 @@ describe('kustomize', () => {
       '/c/kustomization.yaml':
         'kind: Component\npatches:\n- {target: {kind: Deployment}, patch: "[{op: replace, path: /spec/replicas, value: 5}]"}\n',
       '/over/kustomization.yaml':
-        'resources: [../base, rb.yaml]\ncomponents: [../c]\nnamespace: prod\nnamePrefix: pre-\nreplacements:\n- source: {kind: Service, name: web}\n  targets:\n  - {select: {kind: Deployment}, fieldPaths: ["spec.template.spec.containers.[name=main].image"], options: {delimiter: ":", index: 1}}\n',
+        'resources: [../base, rb.yaml]\ncomponents: [../c]\nnamespace: prod\nnamePrefix: pre-\nreplacements:\n' +
+        '- source: {kind: Service, name: web}\n  targets:\n  - {select: {kind: Deployment}, fieldPaths: ' +
+        '["spec.template.spec.containers.[name=main].image"], options: {delimiter: ":", index: 1}}\n',
       '/over/rb.yaml':
-        'apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: sa}\n---\napiVersion: rbac.authorization.k8s.io/v1\nkind: RoleBinding\nmetadata: {name: rb}\nsubjects: [{kind: ServiceAccount, name: sa, namespace: default}]\n',
+        'apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: sa}\n---\napiVersion: rbac.authorization.k8s.io/v1\n' +
+        'kind: RoleBinding\nmetadata: {name: rb}\nsubjects: [{kind: ServiceAccount, name: sa, namespace: default}]\n',
     };
     const objects = build(over, '/over');
     const deployment = objects.find((each) => each.kind === 'Deployment');

@@ -64,7 +64,9 @@ function buildLevel(read: Read, root: string, warn: Warn, given: readonly Resour
     const source = patch.patch ?? read(join(root, String(patch.path)));
     if (source === undefined)
       throw new CommandError(
-        `trouble configuring builtin PatchTransformer with config: \`\npath: ${String(patch.path)}\n\`: failed to get the patch file from path(${String(patch.path)}): evalsymlink failure on '${join(root, String(patch.path))}' : lstat ${join(root, String(patch.path))}: no such file or directory`,
+        `trouble configuring builtin PatchTransformer with config: \`\npath: ${String(patch.path)}\n` +
+          `\`: failed to get the patch file from path(${String(patch.path)}): evalsymlink failure on ` +
+          `'${join(root, String(patch.path))}' : lstat ${join(root, String(patch.path))}: no such file or directory`,
       );
     for (const part of splitDocuments(source)) resources = applyPatch(resources, parseYaml(part.text), patch.target);
   }
@@ -104,7 +106,8 @@ function accumulate(read: Read, root: string, entry: string, warn: Warn): Resour
   if (content === undefined) {
     if (!isFolder(read, path) && fileNames.every((name) => read(`${path}/${name}`) === undefined)) {
       throw new CommandError(
-        `accumulating resources: accumulation err='accumulating resources from '${entry}': evalsymlink failure on '${path}' : lstat ${path}: no such file or directory': ${noFolder(path)}`,
+        `accumulating resources: accumulation err='accumulating resources from '${entry}': ` +
+          `evalsymlink failure on '${path}' : lstat ${path}: no such file or directory': ${noFolder(path)}`,
       );
     }
     return buildLevel(read, path, warn);

@@ -26,10 +26,8 @@ export class Parser {
   readonly root: ListNode = { type: 'list', nodes: [] };
   private position = 0;
   private start = 0;
-  private readonly input: string;
 
-  constructor(input: string) {
-    this.input = input;
+  constructor(private readonly input: string) {
     this.parseText(this.root);
   }
 

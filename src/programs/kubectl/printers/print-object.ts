@@ -13,7 +13,8 @@ import { TemplateError } from './template-functions.ts';
 
 const plainFormats = 'go-template,go-template-file,json,jsonpath,jsonpath-as-json,jsonpath-file,kyaml,name,template,templatefile,yaml';
 export const getFormats =
-  'custom-columns,custom-columns-file,go-template,go-template-file,json,jsonpath,jsonpath-as-json,jsonpath-file,kyaml,name,template,templatefile,wide,yaml';
+  'custom-columns,custom-columns-file,go-template,go-template-file,json,jsonpath,' +
+  'jsonpath-as-json,jsonpath-file,kyaml,name,template,templatefile,wide,yaml';
 
 /** Prints one object (or List) as text. */
 export type ObjectPrinter = (object: Any) => string;
@@ -83,7 +84,8 @@ export function objectPrinter(k: Kubectl, formats = plainFormats): ObjectPrinter
       const problem = `template: output:${placeOf(template, at)}: executing "output" at <${at ?? template}>: ${messageOf(error)}`;
       if (at !== undefined)
         k.out(
-          `Error executing template: ${problem}. Printing more information for debugging the template:\n\ttemplate was:\n\t\t${template}\n\traw data was:\n\t\t${goJson(object)}\n\tobject given to template engine was:\n\t\t${goValue(object)}\n\n`,
+          `Error executing template: ${problem}. Printing more information for debugging the template:\n\ttemplate was:\n` +
+            `\t\t${template}\n\traw data was:\n\t\t${goJson(object)}\n\tobject given to template engine was:\n\t\t${goValue(object)}\n\n`,
         );
       throw new CommandError(`error executing template ${quote(template)}: ${problem}`);
     }
@@ -142,11 +144,12 @@ export function nameOf(object: Any): string {
 
 /** Prints the result of create, apply, scale and others: `deployment.apps/web created`, or the object with -o. */
 export class ResultPrinter {
-  private readonly k: Kubectl;
   private readonly printer: ObjectPrinter | undefined;
   /** `typed`: kubectl made the object of a Go type itself, whose fields keep their order in JSON. */
-  constructor(k: Kubectl, typed = false) {
-    this.k = k;
+  constructor(
+    private readonly k: Kubectl,
+    typed = false,
+  ) {
     const format = typed ? k.flags.string('output') : '';
     const ordered = (object: Any): unknown => inStructOrder(withoutManagedFields(object));
     if (format === 'json') this.printer = (object) => goJsonIndent(ordered(object), false) + '\n';

@@ -12,12 +12,9 @@ export const tableOptions: TabWriterOptions = { minWidth: 6, padding: 3, remembe
 
 export class TabWriter {
   private buffer = '';
-  private readonly options: TabWriterOptions;
   private readonly remembered: number[] = [];
 
-  constructor(options: TabWriterOptions) {
-    this.options = options;
-  }
+  constructor(private readonly options: TabWriterOptions) {}
 
   write(text: string): void {
     this.buffer += text;

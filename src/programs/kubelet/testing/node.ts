@@ -46,7 +46,8 @@ const stubborn: Program = {
 };
 const image = (program: string) => ({ program, args: [], sizeBytes: 60_000_000, digest: `sha256:${program.padEnd(64, '0')}` });
 const kubeconfig =
-  'apiVersion: v1\nkind: Config\nclusters: [{name: c, cluster: {server: "http://192.168.1.10:8080"}}]\nusers: [{name: u, user: {}}]\ncontexts: [{name: x, context: {cluster: c, user: u}}]\ncurrent-context: x\n';
+  'apiVersion: v1\nkind: Config\nclusters: [{name: c, cluster: {server: "http://192.168.1.10:8080"}}]\n' +
+  'users: [{name: u, user: {}}]\ncontexts: [{name: x, context: {cluster: c, user: u}}]\ncurrent-context: x\n';
 
 /** A machine `w1` with containerd and a kubelet, and a machine `m` with the small API server. */
 export function createNode(more: { manifests?: Record<string, string>; conflist?: boolean } = {}) {

@@ -181,7 +181,8 @@ function* install(host: Host, args: readonly string[]): Task<ExitCode> {
     if (typeof offer === 'string') return fail(offer);
     if (word.endsWith('*'))
       host.output.write(
-        `Selected version '${offer.version}' (isv:kubernetes:core:stable:${/v\d+\.\d+/.exec(offer.source)?.[0] ?? ''}:pkgs.k8s.io [amd64]) for '${offer.name}'\n`,
+        `Selected version '${offer.version}' ` +
+          `(isv:kubernetes:core:stable:${/v\d+\.\d+/.exec(offer.source)?.[0] ?? ''}:pkgs.k8s.io [amd64]) for '${offer.name}'\n`,
       );
     if (installed(host, offer.name).version === offer.version)
       host.output.write(`${offer.name} is already the newest version (${offer.version}).\n`);
@@ -223,7 +224,8 @@ function* unpack(host: Host, chosen: readonly Offer[], fail: (text: string) => E
     const answer = yield* fetch(host, `${source}/${file}`);
     if ('problem' in answer)
       return fail(
-        `E: Failed to fetch ${source}/${file}  ${answer.problem}\nE: Unable to fetch some archives, maybe run apt-get update or try with --fix-missing?`,
+        `E: Failed to fetch ${source}/${file}  ${answer.problem}\n` +
+          'E: Unable to fetch some archives, maybe run apt-get update or try with --fix-missing?',
       );
     yield* host.clock.sleep((sizeBytes / bandwidth) * 1000);
     host.output.write(`Get:${i + 1} ${source}  ${name} ${version} [${megabytes(sizeBytes)}]\n`);
@@ -233,7 +235,8 @@ function* unpack(host: Host, chosen: readonly Offer[], fail: (text: string) => E
     const downgradeWarning =
       compare(version, before.version) < 0 ? `dpkg: warning: downgrading ${name} from ${before.version} to ${version}\n` : '';
     host.output.write(
-      `Preparing to unpack .../${name}_${version}_amd64.deb ...\n${downgradeWarning}Unpacking ${name} (${version}) over (${before.version}) ...\n`,
+      `Preparing to unpack .../${name}_${version}_amd64.deb ...\n` +
+        `${downgradeWarning}Unpacking ${name} (${version}) over (${before.version}) ...\n`,
     );
     yield* record(host, name, { ...before, version });
   }
@@ -245,7 +248,8 @@ function* unpack(host: Host, chosen: readonly Offer[], fail: (text: string) => E
 function onMachine(host: Host): boolean {
   if (osOf(host) !== undefined) return true;
   host.output.error(
-    'E: Could not open lock file /var/lib/dpkg/lock-frontend - open (13: Permission denied)\nE: Unable to acquire the dpkg frontend lock (/var/lib/dpkg/lock-frontend), are you root?\n',
+    'E: Could not open lock file /var/lib/dpkg/lock-frontend - open (13: Permission denied)\n' +
+      'E: Unable to acquire the dpkg frontend lock (/var/lib/dpkg/lock-frontend), are you root?\n',
   );
   return false;
 }

@@ -28,7 +28,10 @@ const ls = simple('ls', (host, args) => {
     if (!long) return name + (folder && (flags.has('F') || flags.has('p')) ? '/' : '');
     const size = folder ? 4096 : (contentText(host.disk, path) ?? '').length;
     const { uid = 0, gid = 0 } = host.disk.attributes(path);
-    return `${folder ? 'd' : '-'}${permissionText(modeOf(host, path))}    1 ${ownerText(uid).padEnd(8)} ${ownerText(gid).padEnd(8)} ${String(size).padStart(9)} Jan  1 00:00 ${name}`;
+    return (
+      `${folder ? 'd' : '-'}${permissionText(modeOf(host, path))}    1 ${ownerText(uid).padEnd(8)} ` +
+      `${ownerText(gid).padEnd(8)} ${String(size).padStart(9)} Jan  1 00:00 ${name}`
+    );
   };
   let code = 0;
   const targets = operands.length === 0 ? ['.'] : operands;

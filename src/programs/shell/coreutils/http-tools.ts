@@ -315,7 +315,8 @@ export const wget = applet('wget', function* (host, args) {
     if (file !== '/dev/null') host.disk.write(absolutePath(host, file), text);
     if (!quiet)
       host.output.error(
-        `saving to '${file}'\n${file.padEnd(20)} 100% |********************************| ${String(text.length).padStart(5)}  0:00:00 ETA\n'${file}' saved\n`,
+        `saving to '${file}'\n` +
+          `${file.padEnd(20)} 100% |********************************| ${String(text.length).padStart(5)}  0:00:00 ETA\n'${file}' saved\n`,
       );
   }
   return 0;

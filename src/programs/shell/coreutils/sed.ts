@@ -1,4 +1,5 @@
 // A subset of sed.
+import { definedFields } from '../../../api/meta/defined-fields.ts';
 import { absolutePath } from '../files.ts';
 import { applet, getopt, inputs, linesOf } from './applet.ts';
 import { basicToExtended } from './grep.ts';
@@ -15,11 +16,7 @@ export const sed = applet('sed', function* (host, args) {
     .map((each) => each.trim())
     .filter((each) => each !== '')) {
     const match = /^(\d+|\$|\/(?:\\.|[^/])*\/)?(?:,(\d+|\$|\/(?:\\.|[^/])*\/))?\s*([\s\S]*)$/.exec(part);
-    rules.push({
-      ...(match?.[1] === undefined ? {} : { from: match[1] }),
-      ...(match?.[2] === undefined ? {} : { to: match[2] }),
-      action: match?.[3] ?? '',
-    });
+    rules.push({ ...definedFields({ from: match?.[1], to: match?.[2] }), action: match?.[3] ?? '' });
   }
   const { texts, code } = yield* inputs(host, 'sed', files);
   for (const { name, text } of texts) {

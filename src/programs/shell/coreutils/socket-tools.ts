@@ -33,14 +33,16 @@ const netstat = simple('netstat', (host, args) => {
   else if (letters.includes('l')) kind = 'only servers';
   const ownerHeading = owners ? 'PID/Program name' : '';
   host.output.write(
-    `Active Internet connections (${kind})\nProto Recv-Q Send-Q Local Address           Foreign Address         State       ${ownerHeading}\n`,
+    `Active Internet connections (${kind})\n` +
+      `Proto Recv-Q Send-Q Local Address           Foreign Address         State       ${ownerHeading}\n`,
   );
   for (const socket of choose(host.network.sockets(), letters)) {
     const { transport, local, remote, pid, process } = socket;
     const owner = owners ? `${pid}/${process}` : '';
     const stateCell = stateOf(socket, 'LISTEN', 'ESTABLISHED').padEnd(11);
     host.output.write(
-      `${transport.padEnd(5)}      0      0 ${numeric(local).padEnd(23)} ${numeric(remote ?? '0.0.0.0:*').padEnd(23)} ${stateCell} ${owner}\n`,
+      `${transport.padEnd(5)}      0      0 ${numeric(local).padEnd(23)} ` +
+        `${numeric(remote ?? '0.0.0.0:*').padEnd(23)} ${stateCell} ${owner}\n`,
     );
   }
   return 0;
@@ -49,7 +51,8 @@ const netstat = simple('netstat', (host, args) => {
 const ss = simple('ss', (host, args) => {
   const letters = lettersOf(args);
   const row = (cells: readonly string[]): string =>
-    `${(cells[0] ?? '').padEnd(6)}${(cells[1] ?? '').padEnd(10)}${(cells[2] ?? '').padEnd(7)}${(cells[3] ?? '').padEnd(7)}${(cells[4] ?? '').padStart(21)} ${(cells[5] ?? '').padStart(21)} ${cells[6] ?? ''}\n`;
+    `${(cells[0] ?? '').padEnd(6)}${(cells[1] ?? '').padEnd(10)}${(cells[2] ?? '').padEnd(7)}` +
+    `${(cells[3] ?? '').padEnd(7)}${(cells[4] ?? '').padStart(21)} ${(cells[5] ?? '').padStart(21)} ${cells[6] ?? ''}\n`;
   host.output.write(row(['Netid', 'State', 'Recv-Q', 'Send-Q', 'Local Address:Port', 'Peer Address:Port', 'Process']));
   for (const socket of choose(host.network.sockets(), letters)) {
     const { transport, local, remote, pid, process } = socket;

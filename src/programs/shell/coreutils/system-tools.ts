@@ -129,7 +129,8 @@ const ps = simple('ps', (host) => {
     const stateLetter = each.state === 'frozen' ? 'T' : 'S';
     const argumentText = each.args.length > 0 ? ` ${each.args.join(' ')}` : '';
     host.output.write(
-      `${String(each.pid).padStart(7)} ${String(each.parentPid).padStart(7)} ${stateLetter}     ${seconds(used).padStart(7)} ${each.program.replace(/^images\//, '')}${argumentText}\n`,
+      `${String(each.pid).padStart(7)} ${String(each.parentPid).padStart(7)} ${stateLetter}     ` +
+        `${seconds(used).padStart(7)} ${each.program.replace(/^images\//, '')}${argumentText}\n`,
     );
   }
   return 0;

@@ -79,13 +79,9 @@ function statusText(host: Host, os: OperatingSystem, { name, state, pid, exit }:
       ? ''
       : ` since ${formatDate(Math.round(host.clock.wallMs() - host.clock.nowMs() + sinceMs), '%a %Y-%m-%d %H:%M:%S UTC')}`;
   const ended = `(code=${exit?.signal === undefined ? 'exited' : 'killed'}, status=${exit?.signal ?? exit?.code ?? 0})`;
-  const lines = [
-    `${state === 'active' ? '●' : '○'} ${name}.service`,
-    '     Loaded: loaded',
-    `     Active: ${active} (${sub})${since}`,
-    ...(exit === undefined || process !== undefined ? [] : [`    Process: ${ended}`]),
-    ...(pid === undefined ? [] : [`   Main PID: ${pid} (${name})`]),
-  ];
+  const lines = [`${state === 'active' ? '●' : '○'} ${name}.service`, '     Loaded: loaded', `     Active: ${active} (${sub})${since}`];
+  if (exit !== undefined && process === undefined) lines.push(`    Process: ${ended}`);
+  if (pid !== undefined) lines.push(`   Main PID: ${pid} (${name})`);
   const journal = os.journal().filter((line) => line.unit === name);
   return `${lines.join('\n')}\n${journal.length === 0 ? '' : `\n${journalText(host, journal.slice(-10))}`}`;
 }

@@ -48,13 +48,10 @@ export class MemberLost extends Teller {
     return text(`title.member-${this.how}`, this.names);
   }
   protected get beats(): readonly string[] {
-    return [
-      'silence',
-      ...(this.hasLed ? ['election'] : []),
-      'goes-on',
-      ...(this.how === 'cut' ? ['no-split'] : []),
-      ...(this.deputies.size > 0 || this.has('deputies') ? ['deputies'] : []),
-    ];
+    const beats = this.hasLed ? ['silence', 'election', 'goes-on'] : ['silence', 'goes-on'];
+    if (this.how === 'cut') beats.push('no-split');
+    if (this.deputies.size > 0 || this.has('deputies')) beats.push('deputies');
+    return beats;
   }
 
   override raft(event: TraceEvent, { from, to, note, lost }: MessageEvent): void {

@@ -15,7 +15,9 @@ export const sentByKubectl: readonly (readonly [what: string, base64: string, va
   ],
   [
     'Deployment',
-    'azhzAAoVCgdhcHBzL3YxEgpEZXBsb3ltZW50Er0BCh8KA3dlYhIAGgAiACoAMgA4AEIAWgoKA2FwcBIDd2ViEosBCAMSDAoKCgNhcHASA3dlYhpxChwKABIAGgAiACoAMgA4AEIAWgoKA2FwcBIDd2ViElESMwoFbmdpbngSCm5naW54OjEuMjcqADIKCgAQABhQIgAqAEIAagByAIABAIgBAJABAKIBABoAMgBCAEoAUgBYAGAAaACCAQCKAQCaAQDCAQAiAgoAKAA4ABoMCAAQABgAIAAoADgAGgAiAA==',
+    'azhzAAoVCgdhcHBzL3YxEgpEZXBsb3ltZW50Er0BCh8KA3dlYhIAGgAiACoAMgA4AEIAWgoKA2FwcBIDd2ViEosBCAMSDAoKCgNh' +
+      'cHASA3dlYhpxChwKABIAGgAiACoAMgA4AEIAWgoKA2FwcBIDd2ViElESMwoFbmdpbngSCm5naW54OjEuMjcqADIKCgAQABhQIgAq' +
+      'AEIAagByAIABAIgBAJABAKIBABoAMgBCAEoAUgBYAGAAaACCAQCKAQCaAQDCAQAiAgoAKAA4ABoMCAAQABgAIAAoADgAGgAiAA==',
     {
       apiVersion: 'apps/v1',
       kind: 'Deployment',
@@ -113,7 +115,8 @@ export const sentByKubectl: readonly (readonly [what: string, base64: string, va
   ],
   [
     'Job',
-    'azhzAAoPCghiYXRjaC92MRIDSm9iEo4BChQKBG9uY2USABoAIgAqADIAOABCABJsMmoKEAoAEgAaACIAKgAyADgAQgASVhIzCgRvbmNlEgdidXN5Ym94GgJzaBoCLWMaBmV4aXQgMCoAQgBqAHIAgAEAiAEAkAEAogEAGgVOZXZlcjIAQgBKAFIAWABgAGgAggEAigEAmgEAwgEAGgggACgAMAA6ABoAIgA=',
+    'azhzAAoPCghiYXRjaC92MRIDSm9iEo4BChQKBG9uY2USABoAIgAqADIAOABCABJsMmoKEAoAEgAaACIAKgAyADgAQgASVhIzCgRvbmNlEgdidXN5Ym' +
+      '94GgJzaBoCLWMaBmV4aXQgMCoAQgBqAHIAgAEAiAEAkAEAogEAGgVOZXZlcjIAQgBKAFIAWABgAGgAggEAigEAmgEAwgEAGgggACgAMAA6ABoAIgA=',
     {
       apiVersion: 'batch/v1',
       kind: 'Job',
@@ -157,7 +160,8 @@ export const sentByKubectl: readonly (readonly [what: string, base64: string, va
   ],
   [
     'SelfSubjectAccessReview',
-    'azhzAAoyChdhdXRob3JpemF0aW9uLms4cy5pby92MRIXU2VsZlN1YmplY3RBY2Nlc3NSZXZpZXcSOQoQCgASABoAIgAqADIAOABCABIbChkKBHNob3ASA2dldBoAIgAqBHBvZHMyADoAGggIABIAGgAgABoAIgA=',
+    'azhzAAoyChdhdXRob3JpemF0aW9uLms4cy5pby92MRIXU2VsZlN1YmplY3RBY2Nlc3NSZXZpZXcSOQoQ' +
+      'CgASABoAIgAqADIAOABCABIbChkKBHNob3ASA2dldBoAIgAqBHBvZHMyADoAGggIABIAGgAgABoAIgA=',
     {
       apiVersion: 'authorization.k8s.io/v1',
       kind: 'SelfSubjectAccessReview',
@@ -183,7 +187,15 @@ export const sentByKubectl: readonly (readonly [what: string, base64: string, va
 export const writtenByGo: readonly (readonly [what: string, base64: string, json: object])[] = [
   [
     'CustomResourceDefinition',
-    'azhzAAozChdhcGlleHRlbnNpb25zLms4cy5pby92MRIYQ3VzdG9tUmVzb3VyY2VEZWZpbml0aW9uEv4FCiUKE3dpZGdldHMuZXhhbXBsZS5jb20SABoAIgAqADIAOABCAHoAEsgFCgtleGFtcGxlLmNvbRopCgd3aWRnZXRzEgZ3aWRnZXQaAndnIgZXaWRnZXQqCldpZGdldExpc3QiCk5hbWVzcGFjZWQ6/wQKAnYxEAEYASKfBAqcBAoAEgAiACoGb2JqZWN0MgA6AFAAYAB6AJABALoBBHNwZWPqAe0DCgRzcGVjEuQDCgASACIAKgZvYmplY3QyADoAUABgAHoAkAEA6gEzCgNhbnkSLAoAEgAiACoGb2JqZWN0MgA6AFAAYAB6AJABAPIBAggBqAIAsAIBuAIAwAIA6gFCCgRtb2RlEjoKABIAIgAqBnN0cmluZzIAOgBQAGAAcAB6AJABAKIBCAoGImZhc3QiogEGCgRudWxsqAIBuAIAwAIA6gGTAQoFcG9ydHMSiQEKABIAIgAqBWFycmF5MgA6AFAAYAB6AJABAMIBVgpUCgASACIAKgZvYmplY3QyADoAUABgAHoAkAEAugEEcG9ydOoBJgoEcG9ydBIeCgASACIAKgAyADoAUABgAHoAkAEAqAIAuAIAwAIBqAIAuAIAwAIAqAIAuAIAwAIAygIEcG9ydNICA21hcOoBRAoEc2l6ZRI8CgASACIAKgdpbnRlZ2VyMgA6AEIDCgEzSQAAAAAAACRAUAFZAAAAAAAA4D9gAHoAkAEAqAIAuAIAwAIA6gFkCgR0YWdzElwKABIAIgAqBm9iamVjdDIAOgBCCwoJeyJhIjoiYiJ9UABgAHoAkAEA8gEoCAESJAoAEgAiACoGc3RyaW5nMgA6AFAAYAB6AJABAKgCALgCAMACAKgCALgCAMACAKgCALgCAMACAKgCALgCAMACACouCgASKgoKLnNwZWMuc2l6ZRIMLnN0YXR1cy5zaXplGg4uc3BlYy5zZWxlY3RvcjIhCgRTaXplEgdpbnRlZ2VyGgAiACgAMgouc3BlYy5zaXplOABQABoKEggKABIAIgAqABoAIgA=',
+    'azhzAAozChdhcGlleHRlbnNpb25zLms4cy5pby92MRIYQ3VzdG9tUmVzb3VyY2VEZWZpbml0aW9uEv4FCiUKE3dpZGdldHMuZXhhbXBsZS5jb20SABoAIgAqADI' +
+      'AOABCAHoAEsgFCgtleGFtcGxlLmNvbRopCgd3aWRnZXRzEgZ3aWRnZXQaAndnIgZXaWRnZXQqCldpZGdldExpc3QiCk5hbWVzcGFjZWQ6/wQKAnYxEAEYASKfBA' +
+      'qcBAoAEgAiACoGb2JqZWN0MgA6AFAAYAB6AJABALoBBHNwZWPqAe0DCgRzcGVjEuQDCgASACIAKgZvYmplY3QyADoAUABgAHoAkAEA6gEzCgNhbnkSLAoAEgAiA' +
+      'CoGb2JqZWN0MgA6AFAAYAB6AJABAPIBAggBqAIAsAIBuAIAwAIA6gFCCgRtb2RlEjoKABIAIgAqBnN0cmluZzIAOgBQAGAAcAB6AJABAKIBCAoGImZhc3QiogEG' +
+      'CgRudWxsqAIBuAIAwAIA6gGTAQoFcG9ydHMSiQEKABIAIgAqBWFycmF5MgA6AFAAYAB6AJABAMIBVgpUCgASACIAKgZvYmplY3QyADoAUABgAHoAkAEAugEEcG9' +
+      'ydOoBJgoEcG9ydBIeCgASACIAKgAyADoAUABgAHoAkAEAqAIAuAIAwAIBqAIAuAIAwAIAqAIAuAIAwAIAygIEcG9ydNICA21hcOoBRAoEc2l6ZRI8CgASACIAKg' +
+      'dpbnRlZ2VyMgA6AEIDCgEzSQAAAAAAACRAUAFZAAAAAAAA4D9gAHoAkAEAqAIAuAIAwAIA6gFkCgR0YWdzElwKABIAIgAqBm9iamVjdDIAOgBCCwoJeyJhIjoiY' +
+      'iJ9UABgAHoAkAEA8gEoCAESJAoAEgAiACoGc3RyaW5nMgA6AFAAYAB6AJABAKgCALgCAMACAKgCALgCAMACAKgCALgCAMACAKgCALgCAMACACouCgASKgoKLnNw' +
+      'ZWMuc2l6ZRIMLnN0YXR1cy5zaXplGg4uc3BlYy5zZWxlY3RvcjIhCgRTaXplEgdpbnRlZ2VyGgAiACgAMgouc3BlYy5zaXplOABQABoKEggKABIAIgAqABoAIgA=',
     {
       kind: 'CustomResourceDefinition',
       apiVersion: 'apiextensions.k8s.io/v1',
@@ -233,7 +245,10 @@ export const writtenByGo: readonly (readonly [what: string, base64: string, json
   ],
   [
     'CustomResourceDefinition with what no structural schema may have',
-    'azhzAAozChdhcGlleHRlbnNpb25zLms4cy5pby92MRIYQ3VzdG9tUmVzb3VyY2VEZWZpbml0aW9uEpoCChcKBWZvcm1zEgAaACIAKgAyADgAQgB6ABLyAQoAGggKABIAIgAqACIAOr0BCgAQABgAIrIBCq8BCgASAXMaAyMveCIAKgAyADoAUABgAHoAkAEAwgFNEiQKABIAIgAqBnN0cmluZzIAOgBQAGAAegCQAQCoAgC4AgDAAgASJQoAEgAiACoHaW50ZWdlcjIAOgBQAGAAegCQAQCoAgC4AgDAAgDiASUKABIAIgAqB2Jvb2xlYW4yADoAUABgAHoAkAEAqAIAuAIAwAIAggIICgFhEgMSAWKKAgIIAKgCALACALgCAMACADgASiAKB1dlYmhvb2sSFRIPCgkKAWESAWIguwMSAmNhGgJ2MVAAGgoSCAoAEgAiACoAGgAiAA==',
+    'azhzAAozChdhcGlleHRlbnNpb25zLms4cy5pby92MRIYQ3VzdG9tUmVzb3VyY2VEZWZpbml0aW9uEpoCChcKBWZvcm1zEgAaACIAKgAyADgAQgB6ABLy' +
+      'AQoAGggKABIAIgAqACIAOr0BCgAQABgAIrIBCq8BCgASAXMaAyMveCIAKgAyADoAUABgAHoAkAEAwgFNEiQKABIAIgAqBnN0cmluZzIAOgBQAGAAegCQ' +
+      'AQCoAgC4AgDAAgASJQoAEgAiACoHaW50ZWdlcjIAOgBQAGAAegCQAQCoAgC4AgDAAgDiASUKABIAIgAqB2Jvb2xlYW4yADoAUABgAHoAkAEAqAIAuAIA' +
+      'wAIAggIICgFhEgMSAWKKAgIIAKgCALACALgCAMACADgASiAKB1dlYmhvb2sSFRIPCgkKAWESAWIguwMSAmNhGgJ2MVAAGgoSCAoAEgAiACoAGgAiAA==',
     {
       kind: 'CustomResourceDefinition',
       apiVersion: 'apiextensions.k8s.io/v1',
@@ -273,7 +288,8 @@ export const writtenByGo: readonly (readonly [what: string, base64: string, json
   ],
   [
     'APIService',
-    'azhzAAonChlhcGlyZWdpc3RyYXRpb24uazhzLmlvL3YxEgpBUElTZXJ2aWNlEncKLQobdjFhbHBoYTEud2FyZGxlLmV4YW1wbGUuY29tEgAaACIAKgAyADgAQgB6ABJEChgKB2RlZmF1bHQSCnNhbXBsZS1hcGkYuwMSEndhcmRsZS5leGFtcGxlLmNvbRoIdjFhbHBoYTEgACoCY2E40A9AyAEaABoAIgA=',
+    'azhzAAonChlhcGlyZWdpc3RyYXRpb24uazhzLmlvL3YxEgpBUElTZXJ2aWNlEncKLQobdjFhbHBoYTEud2FyZGxlLmV4YW1wbGUuY29tEgAaACIAKg' +
+      'AyADgAQgB6ABJEChgKB2RlZmF1bHQSCnNhbXBsZS1hcGkYuwMSEndhcmRsZS5leGFtcGxlLmNvbRoIdjFhbHBoYTEgACoCY2E40A9AyAEaABoAIgA=',
     {
       kind: 'APIService',
       apiVersion: 'apiregistration.k8s.io/v1',

@@ -12,7 +12,9 @@ export function makeSigningRequest(
   const info = sequence(integer(Buffer.from([0])), subject, publicKey.export({ type: 'spki', format: 'der' }), der(0xa0));
   const request = sequence(info, sequence(objectId('1.2.840.113549.1.1.11'), der(0x05)), bits(sign('sha256', info, privateKey)));
   return {
-    requestPem: `-----BEGIN CERTIFICATE REQUEST-----\n${request.toString('base64').replace(/.{64}/g, '$&\n').trimEnd()}\n-----END CERTIFICATE REQUEST-----\n`,
+    requestPem:
+      '-----BEGIN CERTIFICATE REQUEST-----\n' +
+      `${request.toString('base64').replace(/.{64}/g, '$&\n').trimEnd()}\n-----END CERTIFICATE REQUEST-----\n`,
     keyPem: privateKey.export({ type: 'pkcs8', format: 'pem' }) as string,
   };
 }

@@ -1,4 +1,5 @@
 // Field names and values as the API's structure knows them, offered while typing.
+import { definedFields } from '../../../api/meta/defined-fields.ts';
 import type { monaco as Monaco } from './monaco.ts';
 import { session } from '../../store/session-client.ts';
 
@@ -33,8 +34,7 @@ export function registerCompletion(monaco: typeof Monaco): { dispose(): void } {
           insertText: offer.insert,
           range,
           sortText: String(index).padStart(4, '0'),
-          ...(offer.detail === undefined ? {} : { detail: offer.detail }),
-          ...(offer.documentation === undefined ? {} : { documentation: offer.documentation }),
+          ...definedFields({ detail: offer.detail, documentation: offer.documentation }),
         })),
       };
     },

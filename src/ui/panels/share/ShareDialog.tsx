@@ -1,6 +1,7 @@
 // This run at this moment: as a link, as HTML for an article, or as a picture.
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { definedFields } from '../../../api/meta/defined-fields.ts';
 import { decodeLink, encodeLink } from '../../../session/link.ts';
 import type { Run } from '../../../session/protocol.ts';
 import { DialogFrame } from '../../design/DialogFrame.tsx';
@@ -37,8 +38,7 @@ async function packMoment(): Promise<Shared> {
     run: await session.query<Run>({ query: 'run' }),
     momentMs,
     language: settingsStore.getState().language,
-    ...(camera === undefined ? {} : { camera }),
-    ...(story === undefined ? {} : { story }),
+    ...definedFields({ camera, story }),
   });
   return { packed, momentMs, step: story?.step, problem: decodeLink(packed).problems.map(problemText)[0] };
 }

@@ -3,7 +3,7 @@ import { conditionsCostBudget, evaluate, outOfBudget, type Budget, type Evaluate
 import { AuthorizerHandle, ResourceCheck, type Access } from '../../../../api/cel/library/authz.ts';
 import { CelError, fromJson, type CelMap, type CelValue } from '../../../../api/cel/values.ts';
 import type { MatchCondition } from '../../../../api/generated/admissionregistration-v1.ts';
-import { definedFields } from '../../../../api/meta/defined-fields.ts';
+import { definedFields, omitEmpty } from '../../../../api/meta/defined-fields.ts';
 import type { Json } from '../../../../api/meta/object.ts';
 import type { StoredObject } from '../../storage/watch-cache.ts';
 import { convert, nameOf, ownResource, type Match } from '../match.ts';
@@ -16,15 +16,14 @@ import type { Authorizer } from '../../stages/authorize.ts';
 /** The CEL variables of one request. `variables` are evaluated lazily. */
 export class RequestValues {
   private readonly known = new Map<string, CelValue>();
-  private readonly request: AdmissionRequest;
-  private readonly context: AdmissionContext;
-  private readonly match: Match;
   private readonly params: StoredObject | undefined;
 
-  constructor(request: AdmissionRequest, context: AdmissionContext, match: Match, params?: StoredObject) {
-    this.request = request;
-    this.context = context;
-    this.match = match;
+  constructor(
+    private readonly request: AdmissionRequest,
+    private readonly context: AdmissionContext,
+    private readonly match: Match,
+    params?: StoredObject,
+  ) {
     this.params = params;
   }
 
@@ -83,16 +82,13 @@ const accessOf = (authorizer: Authorizer, user: User): Access => ({
 
 class LazyVariables implements CelMap {
   readonly isMap = true;
-  private readonly programs: ReadonlyMap<string, Program>;
-  private readonly names: (name: string) => CelValue | undefined;
-  private readonly budget: Budget;
   private readonly results = new Map<string, Evaluated>();
 
-  constructor(programs: ReadonlyMap<string, Program>, names: (name: string) => CelValue | undefined, budget: Budget) {
-    this.programs = programs;
-    this.names = names;
-    this.budget = budget;
-  }
+  constructor(
+    private readonly programs: ReadonlyMap<string, Program>,
+    private readonly names: (name: string) => CelValue | undefined,
+    private readonly budget: Budget,
+  ) {}
 
   get(key: CelValue): CelValue | undefined {
     if (typeof key !== 'string') return undefined;
@@ -125,7 +121,7 @@ export function admissionRequestJson(
   return {
     kind: kind(matched),
     resource: { group: matched.group, version: matched.version, resource: matched.resource },
-    ...(request.subresource === '' ? {} : { subResource: request.subresource }),
+    ...omitEmpty({ subResource: request.subresource }),
     requestKind: kind(own),
     requestResource: { group: own.group, version: own.version, resource: own.resource },
     ...definedFields({ requestSubResource: request.subresource || undefined, name: nameOf(request) || undefined }),
@@ -135,9 +131,9 @@ export function admissionRequestJson(
     operation: request.operation,
     userInfo: {
       username: user.name,
-      ...(user.uid === undefined || user.uid === '' ? {} : { uid: user.uid }),
+      ...omitEmpty({ uid: user.uid }),
       groups: user.groups,
-      ...(Object.keys(user.extra).length === 0 ? {} : { extra: user.extra as { readonly [key: string]: Json } }),
+      ...definedFields({ extra: Object.keys(user.extra).length === 0 ? undefined : (user.extra as { readonly [key: string]: Json }) }),
     },
     dryRun: request.dryRun,
     options: optionsJson(request),

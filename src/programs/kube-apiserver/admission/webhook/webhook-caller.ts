@@ -28,15 +28,13 @@ interface Endpoint {
 const maxClients = 32;
 
 export class WebhookCaller {
-  private readonly host: Host;
-  private readonly watchCaches: WatchCaches;
   /** One connection to each target is kept open. */
   private readonly clients = new Map<string, HttpClient>();
 
-  constructor(host: Host, watchCaches: WatchCaches) {
-    this.host = host;
-    this.watchCaches = watchCaches;
-  }
+  constructor(
+    private readonly host: Host,
+    private readonly watchCaches: WatchCaches,
+  ) {}
 
   /** The `response` of the review. Throws WebhookError. */
   *call(webhook: Pick<Webhook, 'name' | 'clientConfig' | 'timeoutSeconds'>, review: object, what = 'AdmissionReview'): Task<unknown> {

@@ -185,8 +185,7 @@ function denied(name: string, result: Partial<Status>): ApiError {
     metadata: {},
     status: 'Failure',
     message,
-    ...(result.reason ? { reason: result.reason } : {}),
-    ...(result.details === undefined ? {} : { details: result.details }),
+    ...definedFields({ reason: result.reason || undefined, details: result.details }),
     code,
   });
 }

@@ -38,7 +38,9 @@ export const setContext: Command = {
 
 export const setCluster: Command = {
   name: 'set-cluster',
-  use: 'config set-cluster NAME [--server=server] [--certificate-authority=path/to/certificate/authority] [--insecure-skip-tls-verify=true] [--tls-server-name=example.com] [options]',
+  use:
+    'config set-cluster NAME [--server=server] [--certificate-authority=path/to/certificate/authority] ' +
+    '[--insecure-skip-tls-verify=true] [--tls-server-name=example.com] [options]',
   short: 'Set a cluster entry in kubeconfig',
   flags: [
     flag.string('certificate-authority', 'Path to certificate-authority file for the cluster entry in kubeconfig'),
@@ -88,7 +90,10 @@ function embed(k: Kubectl, changes: Any, field: string, list: 'clusters' | 'user
 
 export const setCredentials: Command = {
   name: 'set-credentials',
-  use: 'config set-credentials NAME [--client-certificate=path/to/certfile] [--client-key=path/to/keyfile] [--token=bearer_token] [--username=basic_user] [--password=basic_password] [--auth-provider=provider_name] [--auth-provider-arg=key=value] [--exec-command=exec_command] [--exec-api-version=exec_api_version] [--exec-arg=arg] [--exec-env=key=value] [options]',
+  use:
+    'config set-credentials NAME [--client-certificate=path/to/certfile] [--client-key=path/to/keyfile] [--token=bearer_token] ' +
+    '[--username=basic_user] [--password=basic_password] [--auth-provider=provider_name] [--auth-provider-arg=key=value] ' +
+    '[--exec-command=exec_command] [--exec-api-version=exec_api_version] [--exec-arg=arg] [--exec-env=key=value] [options]',
   short: 'Set a user entry in kubeconfig',
   flags: [
     ...['client-certificate', 'client-key'].map((name) => flag.string(name, `Path to ${name} file for the user entry in kubeconfig`)),

@@ -1,5 +1,6 @@
 // kubectl create configmap | secret generic | secret tls | secret docker-registry
 import { bytesOf, encodeBase64, encodeBase64Bytes } from '../../../../api/meta/base64.ts';
+import { omitEmpty } from '../../../../api/meta/defined-fields.ts';
 import { isConfigMapKey, isEnvVarName } from '../../../../api/meta/names.ts';
 import type { Command } from '../../command.ts';
 import { CommandError } from '../../errors.ts';
@@ -16,7 +17,8 @@ const sourceFlags = [
   flag.array('from-env-file', 'Specify the path to a file to read lines of key=val pairs.'),
   flag.array(
     'from-file',
-    'Key file can be specified using its file path, in which case file basename will be used as key, or optionally with a key and file path.',
+    'Key file can be specified using its file path, ' +
+      'in which case file basename will be used as key, or optionally with a key and file path.',
   ),
   flag.array('from-literal', 'Specify a key and literal value to insert (i.e. mykey=somevalue)'),
 ];
@@ -99,13 +101,7 @@ export const createConfigMap: Command = {
     const isText = ([, value]: readonly [string, string]): boolean => !/(^|[^\ud800-\udbff])[\udc80-\udcff]/.test(value);
     const data = Object.fromEntries(found.filter(isText));
     const binaryData = Object.fromEntries(found.filter((each) => !isText(each)).map(([key, value]) => [key, encoded(value)]));
-    const object = {
-      apiVersion: 'v1',
-      kind: 'ConfigMap',
-      metadata: { name },
-      ...(Object.keys(data).length > 0 ? { data } : {}),
-      ...(Object.keys(binaryData).length > 0 ? { binaryData } : {}),
-    };
+    const object = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name }, ...omitEmpty({ data, binaryData }) };
     yield* createAndPrint(k, { group: '', version: 'v1', resource: 'configmaps', kind: 'ConfigMap', namespaced: true }, hashed(k, object), {
       failure: 'failed to create configmap: ',
     });
@@ -116,7 +112,9 @@ const secretRef = { group: '', version: 'v1', resource: 'secrets', kind: 'Secret
 
 const secretGeneric: Command = {
   name: 'generic',
-  use: 'create secret generic NAME [--type=string] [--from-file=[key=]source] [--from-literal=key1=value1] [--dry-run=server|client|none] [options]',
+  use:
+    'create secret generic NAME [--type=string] [--from-file=[key=]source] ' +
+    '[--from-literal=key1=value1] [--dry-run=server|client|none] [options]',
   short: 'Create a secret from a local file, directory, or literal value',
   flags: [...createFlags, ...sourceFlags, flag.string('type', 'The type of secret to create')],
   *run(k, flags) {
@@ -124,18 +122,9 @@ const secretGeneric: Command = {
     const plain = collectData(k, 'Secret');
     const data = Object.fromEntries(Object.entries(plain).map(([key, value]) => [key, encoded(value)]));
     const type = flags.string('type');
-    yield* createAndPrint(
-      k,
-      secretRef,
-      hashed(k, {
-        apiVersion: 'v1',
-        kind: 'Secret',
-        metadata: { name },
-        ...(type === '' ? {} : { type }),
-        ...(Object.keys(data).length > 0 ? { data } : {}),
-      }),
-      { failure: 'failed to create secret ' },
-    );
+    yield* createAndPrint(k, secretRef, hashed(k, { apiVersion: 'v1', kind: 'Secret', metadata: { name }, ...omitEmpty({ type, data }) }), {
+      failure: 'failed to create secret ',
+    });
   },
 };
 
@@ -173,7 +162,9 @@ const secretTls: Command = {
 
 const secretRegistry: Command = {
   name: 'docker-registry',
-  use: 'create secret docker-registry NAME --docker-username=user --docker-password=password --docker-email=email [--docker-server=string] [--from-file=[key=]source] [--dry-run=server|client|none] [options]',
+  use:
+    'create secret docker-registry NAME --docker-username=user --docker-password=password --docker-email=email ' +
+    '[--docker-server=string] [--from-file=[key=]source] [--dry-run=server|client|none] [options]',
   short: 'Create a secret for use with a Docker registry',
   flags: [
     ...createFlags,

@@ -1,4 +1,5 @@
 // kubectl create service ... | ingress
+import { definedFields, nonEmpty } from '../../../../api/meta/defined-fields.ts';
 import type { Command } from '../../command.ts';
 import type { Task } from '../../../../kernel/task.ts';
 import { isDns1123Subdomain } from '../../../../api/meta/names.ts';
@@ -33,7 +34,7 @@ function* createService(k: Kubectl, type: string, extra: Any, ports: Any[]): Tas
     apiVersion: 'v1',
     kind: 'Service',
     metadata: { name, labels: { app: name } },
-    spec: { ...(ports.length > 0 ? { ports } : {}), ...(type === 'ExternalName' ? {} : { selector: { app: name } }), type, ...extra },
+    spec: { ...definedFields({ ports: nonEmpty(ports), selector: type === 'ExternalName' ? undefined : { app: name } }), type, ...extra },
     status: { loadBalancer: {} },
   };
   if (type === 'ExternalName') Object.assign(object.spec, { selector: { app: name } });
@@ -118,7 +119,8 @@ export const createIngress: Command = {
     const rules = flags.list('rule');
     if (rules.length === 0 && flags.string('default-backend') === '')
       throw new CommandError(
-        'not enough information provided: every ingress has to either specify a default-backend (which catches all traffic) or a list of rules (which catch specific paths)',
+        'not enough information provided: every ingress has to either specify a default-backend ' +
+          '(which catches all traffic) or a list of rules (which catch specific paths)',
       );
     const hosts = new Map<string, Any[]>();
     const tls: Any[] = [];
@@ -135,7 +137,7 @@ export const createIngress: Command = {
       hosts.set(host, list);
       if (comma >= 0) {
         const secret = text.slice(comma + 4).replace(/^=/, '');
-        tls.push({ ...(host === '' ? {} : { hosts: [host] }), ...(secret === '' ? {} : { secretName: secret }) });
+        tls.push(definedFields({ hosts: host === '' ? undefined : [host], secretName: secret || undefined }));
       }
     }
     const annotations: Record<string, string> = {};
@@ -152,12 +154,12 @@ export const createIngress: Command = {
       apiVersion: 'networking.k8s.io/v1',
       kind: 'Ingress',
       metadata: { name, ...(Object.keys(annotations).length > 0 ? { annotations } : {}) },
-      spec: {
-        ...(flags.string('class') === '' ? {} : { ingressClassName: flags.string('class') }),
-        ...(fallback === '' ? {} : { defaultBackend: backend(fallbackService, fallbackPort as string) }),
-        ...(tls.length > 0 ? { tls } : {}),
-        ...(hosts.size > 0 ? { rules: [...hosts].map(([host, paths]) => ({ ...(host === '' ? {} : { host }), http: { paths } })) } : {}),
-      },
+      spec: definedFields({
+        ingressClassName: flags.string('class') || undefined,
+        defaultBackend: fallback === '' ? undefined : backend(fallbackService, fallbackPort as string),
+        tls: nonEmpty(tls),
+        rules: hosts.size > 0 ? [...hosts].map(([host, paths]) => ({ ...(host === '' ? {} : { host }), http: { paths } })) : undefined,
+      }),
       status: { loadBalancer: {} },
     };
     yield* createAndPrint(

@@ -1,4 +1,5 @@
 // kubectl create namespace | serviceaccount | quota | priorityclass | poddisruptionbudget | token
+import { definedFields, omitEmpty } from '../../../../api/meta/defined-fields.ts';
 import { type Command, outputFlags } from '../../command.ts';
 import { parseQuantity } from '../../../../api/meta/quantity.ts';
 import { parseSelector } from '../../../../api/meta/labels.ts';
@@ -71,7 +72,7 @@ export const createQuota: Command = {
       apiVersion: 'v1',
       kind: 'ResourceQuota',
       metadata: { name },
-      spec: { ...(Object.keys(hard).length > 0 ? { hard } : {}), ...(scopes.length > 0 ? { scopes } : {}) },
+      spec: omitEmpty({ hard, scopes }),
       status: {},
     };
     yield* createAndPrint(k, { group: '', version: 'v1', resource: 'resourcequotas', kind: 'ResourceQuota', namespaced: true }, object, {
@@ -104,8 +105,7 @@ export const createPriorityClass: Command = {
       kind: 'PriorityClass',
       metadata: { name },
       value: flags.int('value'),
-      ...(flags.bool('global-default') ? { globalDefault: true } : {}),
-      ...(flags.string('description') === '' ? {} : { description: flags.string('description') }),
+      ...omitEmpty({ globalDefault: flags.bool('global-default'), description: flags.string('description') }),
       preemptionPolicy: flags.string('preemption-policy'),
     };
     yield* createAndPrint(
@@ -148,8 +148,10 @@ export const createPdb: Command = {
       kind: 'PodDisruptionBudget',
       metadata: { name },
       spec: {
-        ...(min === '' ? {} : { minAvailable: numberOrPercent(min) }),
-        ...(max === '' ? {} : { maxUnavailable: numberOrPercent(max) }),
+        ...definedFields({
+          minAvailable: min === '' ? undefined : numberOrPercent(min),
+          maxUnavailable: max === '' ? undefined : numberOrPercent(max),
+        }),
         selector: labelSelector(selector),
       },
       status: { currentHealthy: 0, desiredHealthy: 0, disruptionsAllowed: 0, expectedPods: 0 },
@@ -180,7 +182,7 @@ export function labelSelector(text: string): Any {
       });
     }
   }
-  return { ...(Object.keys(matchLabels).length > 0 ? { matchLabels } : {}), ...(matchExpressions.length > 0 ? { matchExpressions } : {}) };
+  return omitEmpty({ matchLabels, matchExpressions });
 }
 
 const boundKinds = ['Node', 'Pod', 'Secret'];

@@ -1,4 +1,5 @@
 // kubectl create deployment | job | cronjob
+import { definedFields, nonEmpty } from '../../../../api/meta/defined-fields.ts';
 import { dryRunFlag, fieldManagerFlag, outputFlags, saveConfigFlag, validateFlag } from '../../command.ts';
 import type { Command } from '../../command.ts';
 import { CommandError } from '../../errors.ts';
@@ -50,8 +51,10 @@ export const createDeployment: Command = {
       return {
         name: container,
         image,
-        ...(command.length > 0 ? { command } : {}),
-        ...(index === 0 && flags.int('port') >= 0 ? { ports: [{ containerPort: flags.int('port') }] } : {}),
+        ...definedFields({
+          command: nonEmpty(command),
+          ports: index === 0 && flags.int('port') >= 0 ? [{ containerPort: flags.int('port') }] : undefined,
+        }),
         resources: {},
       };
     });
@@ -79,7 +82,8 @@ export const createJob: Command = {
   use: 'create job NAME --image=image [--from=cronjob/name] -- [COMMAND] [args...] [options]',
   short: 'Create a job with the specified name',
   examples:
-    '  # A job from an image\n  kubectl create job hello --image=busybox -- echo hello\n\n  # A job from a cron job\n  kubectl create job now --from=cronjob/tick',
+    '  # A job from an image\n  kubectl create job hello --image=busybox -- echo hello\n\n' +
+    '  # A job from a cron job\n  kubectl create job now --from=cronjob/tick',
   flags: [
     ...createFlags,
     flag.string('from', 'The name of the resource to create a Job from (only cronjob is supported).'),

@@ -154,7 +154,9 @@ const undo: Command = {
         requireKind(info, 'rollbacker');
         if (info.object.metadata.annotations?.[lastApplied] !== undefined) {
           k.warn(
-            `resource ${info.mapping.resource}/${info.name} was previously managed with 'kubectl apply'. Rolling back will not update the ${lastApplied} annotation, which may cause unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl apply' with your previous configuration file instead.`,
+            `resource ${info.mapping.resource}/${info.name} was previously managed with 'kubectl apply'. ` +
+              `Rolling back will not update the ${lastApplied} annotation, which may cause unexpected behavior on future ` +
+              `'kubectl apply' operations. Consider using 'kubectl apply' with your previous configuration file instead.`,
           );
         }
         const message = yield* rollBack(k, info, flags.int('to-revision'), dryRun);
@@ -268,7 +270,8 @@ const restart = changeCommand('restart', 'Restart a resource', 'restarted', ['De
   const now = formatTime(k.nowMs());
   if (info.object.spec.template.metadata?.annotations?.['kubectl.kubernetes.io/restartedAt'] === now)
     throw new CommandError(
-      `failed to create patch for ${info.name}: if restart has already been triggered within the past second, please wait before attempting to trigger another`,
+      `failed to create patch for ${info.name}: ` +
+        'if restart has already been triggered within the past second, please wait before attempting to trigger another',
     );
   return { spec: { template: { metadata: { annotations: { 'kubectl.kubernetes.io/restartedAt': now } } } } };
 });
@@ -278,8 +281,11 @@ export const rolloutCommand: Command = {
   helps: 'refuses',
   use: 'rollout SUBCOMMAND [options]',
   short: 'Manage the rollout of a resource',
-  long: 'Manage the rollout of one or many resources.\n        \n Valid resource types include:\n\n  *  deployments\n  *  daemonsets\n  *  statefulsets',
+  long:
+    'Manage the rollout of one or many resources.\n        \n' +
+    ' Valid resource types include:\n\n  *  deployments\n  *  daemonsets\n  *  statefulsets',
   examples:
-    '  # Roll back to the previous revision\n  kubectl rollout undo deployment/web\n\n  # Wait for a rollout\n  kubectl rollout status deployment/web\n\n  # Restart all pods, a few at a time\n  kubectl rollout restart deployment/web',
+    '  # Roll back to the previous revision\n  kubectl rollout undo deployment/web\n\n  # Wait for a rollout\n' +
+    '  kubectl rollout status deployment/web\n\n  # Restart all pods, a few at a time\n  kubectl rollout restart deployment/web',
   commands: [history, pause, restart, resume, rolloutStatus, undo],
 };

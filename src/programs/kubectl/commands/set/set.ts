@@ -23,7 +23,8 @@ const image: Command = {
   use: 'set image (-f FILENAME | TYPE NAME) CONTAINER_NAME_1=CONTAINER_IMAGE_1 ... CONTAINER_NAME_N=CONTAINER_IMAGE_N [options]',
   short: 'Update the image of a pod template',
   examples:
-    '  # A new image for one container\n  kubectl set image deployment/web nginx=nginx:1.27\n\n  # ... for all\n  kubectl set image deployment/web *=nginx:1.27',
+    '  # A new image for one container\n  kubectl set image deployment/web nginx=nginx:1.27\n\n' +
+    '  # ... for all\n  kubectl set image deployment/web *=nginx:1.27',
   flags: [recordFlag, ...shared],
   *run(k, flags) {
     const { resources, changes } = { resources: flags.args.filter((arg) => !isPair(arg)), changes: flags.args.filter(isPair) };
@@ -63,7 +64,8 @@ const image: Command = {
 };
 
 const missingText =
-  "You must provide one or more resources by argument or filename.\nExample resource specifications include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'\n   '<resource> <name>'\n   '<resource>'";
+  'You must provide one or more resources by argument or filename.\nExample resource specifications include:\n' +
+  "   '-f rsrc.yaml'\n   '--filename=rsrc.json'\n   '<resource> <name>'\n   '<resource>'";
 
 const resources: Command = {
   name: 'resources',
@@ -190,7 +192,9 @@ function serviceAccountSubject(text: string): Any {
 
 const subject: Command = {
   name: 'subject',
-  use: 'set subject (-f FILENAME | TYPE NAME) [--user=username] [--group=groupname] [--serviceaccount=namespace:serviceaccountname] [--dry-run=server|client|none] [options]',
+  use:
+    'set subject (-f FILENAME | TYPE NAME) [--user=username] [--group=groupname] ' +
+    '[--serviceaccount=namespace:serviceaccountname] [--dry-run=server|client|none] [options]',
   short: 'Update the user, group, or service account in a role binding or cluster role binding',
   examples: '  # One more user\n  kubectl set subject clusterrolebinding admins --user=ann',
   flags: [

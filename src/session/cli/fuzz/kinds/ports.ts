@@ -37,7 +37,8 @@ const paths = [
 ];
 const methods = ['GET', 'GET', 'GET', 'GET', 'HEAD', 'POST', 'PUT', 'OPTIONS', 'PROPFIND', 'CONNECT', 'TRACE', 'get'];
 const upgrades = [
-  'Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\nSec-WebSocket-Protocol: v5.channel.k8s.io\r\n',
+  'Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n' +
+    'Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\nSec-WebSocket-Protocol: v5.channel.k8s.io\r\n',
   'Connection: Upgrade\r\nUpgrade: websocket\r\n',
   'Connection: Upgrade\r\nUpgrade: SPDY/3.1\r\nX-Stream-Protocol-Version: v4.channel.k8s.io\r\n',
   'Connection: Upgrade\r\nUpgrade: \r\n',
@@ -47,12 +48,15 @@ function oddPath(random: Random): string {
   if (chance(random, 0.5)) return pick(random, paths) + (chance(random, 0.3) ? pick(random, paths) : '');
   const name = pick(random, nastyNames);
   const raw = (chance(random, 0.5) ? encodeURIComponent(name.toWellFormed()) : name).replace(/[\r\n]/g, '');
-  return `/${raw.repeat(1 + random.below(chance(random, 0.1) ? 2000 : 3))}${chance(random, 0.2) ? `?${'a&'.repeat(random.below(3000))}` : ''}`;
+  const repeated = raw.repeat(1 + random.below(chance(random, 0.1) ? 2000 : 3));
+  const query = chance(random, 0.2) ? `?${'a&'.repeat(random.below(3000))}` : '';
+  return `/${repeated}${query}`;
 }
 
 function oddRequest(random: Random): string {
   const body = chance(random, 0.2) ? 'x'.repeat(random.below(2000)) : '';
-  const head = `${pick(random, methods)} ${oddPath(random)} HTTP/1.1\r\nHost: localhost\r\n${chance(random, 0.4) ? pick(random, upgrades) : 'Connection: close\r\n'}`;
+  const requestLine = `${pick(random, methods)} ${oddPath(random)} HTTP/1.1\r\n`;
+  const head = `${requestLine}Host: localhost\r\n${chance(random, 0.4) ? pick(random, upgrades) : 'Connection: close\r\n'}`;
   const request = `${head}${body === '' ? '' : `Content-Length: ${body.length}\r\n`}\r\n${body}`;
   return chance(random, 0.1) ? spoilText(random, request) : request;
 }

@@ -14,7 +14,7 @@ const text = (random: Random): string => {
 };
 
 /** A command with a valid shape and unexpected values. */
-export function nastyCommand(random: Random, maker: RequestMaker): Command {
+function nastyCommand(random: Random, maker: RequestMaker): Command {
   const machine = chance(random, 0.7) ? 'laptop' : pick(random, nastyNames);
   const id = 1 + random.below(50);
   const number = pick(random, [0, -0, 1, Number.POSITIVE_INFINITY, -1, 1e12, 0.5, Number.NaN, 2 ** 53]);
