@@ -42,7 +42,7 @@ test('a kubectl outside works on the cluster in the tab, and the tab shows it', 
     // No tab has joined yet.
     expect((await kubectl(proxy, 'get', 'nodes')).code).not.toBe(0);
     await terrarium.page.goto(proxy.pageUrl);
-    await expect(terrarium.page.locator('[data-door="joined"]')).toBeVisible();
+    await expect(terrarium.page.locator('[data-api-proxy="joined"]')).toBeVisible();
     expect(terrarium.page.url()).not.toContain('door=');
     await terrarium.up();
     expect((await kubectl(proxy, 'get', 'nodes')).out).toContain('w3-k8s   Ready');
@@ -52,12 +52,12 @@ test('a kubectl outside works on the cluster in the tab, and the tab shows it', 
     });
     await expect(terrarium.pods('ready', 'hello')).toHaveCount(2, { timeout: 60_000 });
     await terrarium.panel('terminal');
-    await expect(terrarium.page.getByText(`kubectl create deployment  # ${terrarium.t('door.from')}`)).toBeVisible();
+    await expect(terrarium.page.getByText(`kubectl create deployment  # ${terrarium.t('apiProxy.from')}`)).toBeVisible();
     const inside = await kubectl(proxy, 'exec', 'deploy/hello', '--', 'sh', '-c', 'echo from inside; exit 4');
     expect(inside.code).toBe(4);
     expect(inside.out).toContain('from inside');
-    await terrarium.page.locator('[data-door]').click();
-    await expect(terrarium.page.locator('[data-door-lines]')).toHaveValue(new RegExp(proxy.kubeconfig));
+    await terrarium.page.locator('[data-api-proxy]').click();
+    await expect(terrarium.page.locator('[data-api-proxy-lines]')).toHaveValue(new RegExp(proxy.kubeconfig));
     // A connection without the token is rejected.
     const stolen = await terrarium.page.evaluate(
       () =>

@@ -41,6 +41,7 @@ test('a Service lights its pods, the menu forecasts a fault, and a killed etcd i
   await expect(terrarium.pods('ready', 'default/web-')).toHaveCount(3);
   await page.locator('[data-object="Service/web"]').click();
   await expect(page.locator('[data-thing^="pod:"][data-chosen="true"]')).toHaveCount(3);
+  await expect(page.locator('[data-service-way]')).toContainText('ClusterIP');
   await terrarium.pods('ready', 'default/web-', 'w1-k8s').click();
   await expect(page.locator('[data-reason]')).toContainText('because ReplicaSet web-');
   await terrarium.machine('laptop').click();

@@ -99,8 +99,6 @@ export class Terrarium {
     const target = this.thing(thing);
     if (this.phone) {
       await target.tap();
-      // The first tap on a narrow worker only widens it.
-      if (!(await this.page.locator('[data-inspecting]').isVisible())) await target.tap();
       const inspector = this.page.locator('[data-inspector]');
       await inspector.waitFor();
       const button = inspector.getByRole('button', { name: this.t(item), exact: true });

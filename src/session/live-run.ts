@@ -1,5 +1,5 @@
 // A recorded run together with its scene. A replay or a fork is a LiveRun with fewer inputs.
-import { describeAction, isAction } from '../actions/actions.ts';
+import { describeAction, isAction, undoActions } from '../actions/actions.ts';
 import type { EventId, TrafficClass } from '../kernel/host.ts';
 import type { MessageEvent, TraceEvent } from '../kernel/world.ts';
 import type { MachineRecord } from '../scene/records.ts';
@@ -84,6 +84,8 @@ export class LiveRun extends RecordedRun {
     if (root !== undefined && mark !== undefined) {
       const { level, ...sentence } = mark;
       scene.moments.input(root, level === 'info' ? 'input' : 'fault', level, sentence);
+      const [repair] = isAction(command) && level === 'bad' ? undoActions(world, [command]) : [];
+      if (repair !== undefined) scene.stories.offerRepair(root.id, repair);
     }
     world.run(world.nowMs);
     return { event: root?.id ?? this.rootSince(before)?.id ?? scene.trace.last, atMs };

@@ -1,5 +1,5 @@
 // The root component: the desktop page, the phone page or the embed.
-import { lazy, Suspense, useEffect, useSyncExternalStore } from 'react';
+import { createElement, lazy, Suspense, useEffect, useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Boundary } from './design/Boundary.tsx';
 import { Button } from './design/Button.tsx';
@@ -35,7 +35,7 @@ export function App() {
   );
   const state = useRun((run) => (run.isRecorded ? 'recorded' : run.phase));
   const speed = useRun((run) => run.speed);
-  const Dialog = useView((view) => view.dialog && dialogs[view.dialog]);
+  const dialog = useView((view) => view.dialog);
   useEffect(() => (embedOptions === undefined ? listenToKeys() : undefined), []);
   const page = isWide ? desktop : phone;
   return (
@@ -43,7 +43,7 @@ export function App() {
       <div style={{ display: 'contents' }} data-run={state} data-speed={speed}>
         <Boundary fallback={<Broken />}>{embedOptions === undefined ? page : <EmbedApp options={embedOptions} page={page} />}</Boundary>
       </div>
-      <Suspense fallback={null}>{Dialog && <Dialog />}</Suspense>
+      <Suspense fallback={null}>{dialog && createElement(dialogs[dialog])}</Suspense>
       <Notices />
       <Transcript />
     </>

@@ -6,7 +6,7 @@ import type { Flow } from '../flow.ts';
 import type { ObjectChange } from '../folds/etcd.ts';
 import { CommandTeller } from './command-teller.ts';
 import { faultTeller, repairOf } from './faults/faults.ts';
-import type { Story } from './story.ts';
+import type { Offer, Story } from './story.ts';
 import type { StoryContext, Teller } from './teller.ts';
 import type { Moment } from '../moments.ts';
 import { Aftermath } from './faults/aftermath.ts';
@@ -34,6 +34,12 @@ export class Stories {
   fault(root: TraceEvent): void {
     const teller = faultTeller(root, this.around);
     if (teller !== undefined) this.begin(teller);
+  }
+
+  /** Gives a fault's story the command that ends the fault. */
+  offerRepair(root: EventId, command: Offer['command']): void {
+    const teller = this.tellers.get(root);
+    if (teller instanceof Aftermath) teller.offerRepair(command);
   }
 
   /** A mark on the timeline. A fault that has no teller of its own by now gets the general one. */

@@ -1,6 +1,6 @@
 // The picture of the cluster: React Flow carries the machines, panning, zooming and choosing; wires lie under them, pods and letters above.
 import '@xyflow/react/dist/base.css';
-import { lazy, Suspense, useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { lazy, Suspense, useCallback, useEffect, useMemo, useRef } from 'react';
 import { ReactFlow, ReactFlowProvider, ViewportPortal, useReactFlow, type Node, type NodeChange } from '@xyflow/react';
 import { useTranslation } from 'react-i18next';
 import { scene, useScene } from '../store/scene-store.ts';
@@ -23,6 +23,7 @@ import { useWish } from './wish.ts';
 import { keepCamera } from './camera.ts';
 import { embedOptions } from '../embed/options.ts';
 import { moveAmongThings } from '../keyboard/roving.ts';
+import { useSize } from '../design/use-size.ts';
 import css from './canvas.module.css';
 
 const ThingMenu = lazy(() => import('./ThingMenu.tsx').then((module) => ({ default: module.ThingMenu })));
@@ -54,20 +55,6 @@ export function Canvas(props: CanvasProps) {
       <Picture {...props} />
     </ReactFlowProvider>
   );
-}
-
-/** The size of an element, as it changes. */
-function useSize(element: React.RefObject<HTMLElement | null>): Size {
-  const [size, setSize] = useState<Size>(() => ({ width: window.innerWidth, height: window.innerHeight }));
-  useEffect(() => {
-    if (element.current === null) return undefined;
-    const observer = new ResizeObserver(([entry]) => {
-      if (entry !== undefined) setSize({ width: entry.contentRect.width, height: entry.contentRect.height });
-    });
-    observer.observe(element.current);
-    return () => observer.disconnect();
-  }, [element]);
-  return size;
 }
 
 /** The machines, their layout in the available space, and the zoom. */
@@ -185,10 +172,10 @@ function Picture({ quiet = false, clear = nothingCovered, scale = 1 }: CanvasPro
             toggleChosen(thing.slice('machine:'.length));
             return;
           }
-          // On a phone the first tap on a narrow worker widens it.
+          // On a phone a tapped worker stays wide after the inspector closes.
           const box = layout.boxes.get(thing?.replace(/^machine:/, '') ?? '');
           if (layout.isPhone && box?.row === 1 && box.isFocus === false) turnTo(box.name);
-          else if (thing !== undefined) select(thing);
+          if (thing !== undefined) select(thing);
         }}
         onContextMenu={(event) => {
           if (quiet) return;

@@ -11,7 +11,7 @@ import { shownStore } from './shown.ts';
 import css from './canvas.module.css';
 
 const dotMs = 700;
-const mostDots = 120;
+const maxDots = 120;
 /** Unless all messages are asked for, one is drawn in this time. */
 const sampleMs = 2000;
 /** Messages on the same path within this time are drawn as one dot. */
@@ -62,7 +62,7 @@ export function DotLayer() {
       if (prefersReducedMotion.matches || document.hidden || storyStore.getState().lit !== undefined) return;
       const way = wayOf(from, to);
       const nowMs = performance.now();
-      if (way === undefined || layer.childElementCount >= mostDots || nowMs - (lastOnWay.get(way) ?? -Infinity) < blinkMs) return;
+      if (way === undefined || layer.childElementCount >= maxDots || nowMs - (lastOnWay.get(way) ?? -Infinity) < blinkMs) return;
       lastOnWay.set(way, nowMs);
       fly(layer, way, lost);
     };

@@ -148,6 +148,7 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
           {word('lookInside')}
         </button>
       )}
+      {face === 'node' && box.h > 140 && podCount === 0 && light === undefined && <span className={css.empty}>{word('noPods')}</span>}
       {face === 'node' && box.h > 220 && (podCount > 6 || shown.capacity) && (
         <span className={css.foot}>
           {shown.capacity && node !== undefined && <span>{word('capacity', requestedOf(node))}</span>}

@@ -5,11 +5,11 @@ import { useTranslation } from 'react-i18next';
 import { partThing } from '../../scene/story/story.ts';
 import type { RaftRecord } from '../../scene/records.ts';
 import { Pictogram } from '../design/pictograms.tsx';
-import { useScene } from '../store/scene-store.ts';
+import { useScene, type SceneState } from '../store/scene-store.ts';
 import { useLight } from '../store/story-store.ts';
 import { useView } from '../store/view-store.ts';
 import type { agents, Face, Part, Rect } from './layout.ts';
-import { chipProcess, processLook } from './looks.ts';
+import { chipProcess, processLook, sideOf } from './looks.ts';
 import css from './machine.module.css';
 
 function usePart(machine: string, program: string, on: boolean) {
@@ -18,6 +18,11 @@ function usePart(machine: string, program: string, on: boolean) {
   const isChosen = useView((view) => view.selected === id);
   const light = useLight(partThing(machine, program));
   return { process, id, isChosen, light, look: processLook(process, on) };
+}
+
+/** Whether the machine is cut off and its etcd member knows no leader. */
+function lacksMajority({ faults, processesByMachine }: SceneState, machine: string): boolean {
+  return sideOf(faults.values(), machine) === 'small' && chipProcess(processesByMachine.get(machine), 'etcd')?.raft?.leader === '';
 }
 
 interface TileProps {
@@ -35,10 +40,14 @@ interface TileProps {
 export const PartTile = memo(function PartTile({ machine, part, rect, face, on, isGrown, isAlone }: TileProps) {
   const { t } = useTranslation();
   const { t: word } = useTranslation('picture');
-  const { process, id, isChosen, light, look } = usePart(machine, part, on);
+  const { process, id, isChosen, light, look: ownLook } = usePart(machine, part, on);
+  // For some seconds after a cut, a process still believes that it leads or serves. It can no longer store anything.
+  const isStranded = useScene((scene) => part !== 'etcd' && (ownLook === 'leads' || ownLook === 'ready') && lacksMajority(scene, machine));
+  const look = isStranded ? 'starting' : ownLook;
   const raft = on && process?.state === 'running' ? (process.raft ?? undefined) : undefined;
   const stateWord = (): string => {
     if (raft !== undefined && !isAlone) return raftWord(raft);
+    if (isStranded) return word('state.cannotWrite');
     if (look === 'exited') return word('state.exited', { code: process?.exitCode ?? 0 });
     // A program's only instance has no followers, so its tile shows its purpose instead of its role.
     const isWell = look === 'ready' || look === 'leads';

@@ -11,7 +11,7 @@ import { cssColours, isCrowded, isPainted, paintPods } from './paint-pods.ts';
 import { podArea, slotsOf } from './PodTiles.tsx';
 import css from './canvas.module.css';
 
-const leastGapMs = 66;
+const minGapMs = 66;
 
 export function PodLayer() {
   const canvas = useRef<HTMLCanvasElement>(null);
@@ -66,7 +66,7 @@ export function PodLayer() {
           timer = undefined;
           soon();
         },
-        Math.max(0, leastGapMs - (performance.now() - lastMs)),
+        Math.max(0, minGapMs - (performance.now() - lastMs)),
       );
     };
     const resize = new ResizeObserver(([entry]) => {

@@ -107,7 +107,7 @@ const PodTile = memo(function PodTile({ pod, x, y, w, h, mode, isLost }: TilePro
   const { colour, isFilled, sign } = podLook(pod);
   const hasRoomForSign = mode === 'mark' || h > 60 || w > 104;
   const stateWord = (): string => {
-    if (isLost) return word('pod.lost');
+    if (isLost) return word(pod.mark === 'terminating' ? 'pod.lostDeleted' : 'pod.lost');
     if (pod.node === '') return word('pod.waiting');
     if (pod.mark === 'failing' && h < 60) return word(/Image/.test(pod.status) ? 'pod.noImage' : 'pod.failing');
     if (pod.mark === 'ready' && pod.ip !== '') return pod.ip;

@@ -65,7 +65,7 @@ export const designed: Size = { width: 994, height: 626 };
 /** Less than this cannot be read: the whole picture is made smaller instead. */
 const least: Size = { width: 640, height: 380 };
 const phoneWidth = 520;
-const leastOnPhone: Size = { width: 336, height: 268 };
+const minOnPhone: Size = { width: 336, height: 268 };
 
 export function isNodeRole(role: MachineRecord['role']): boolean {
   return role === 'master' || role === 'worker' || role === 'etcd';
@@ -73,7 +73,7 @@ export function isNodeRole(role: MachineRecord['role']): boolean {
 
 /** How near the picture is looked at when it is fitted into `room`. */
 export function fittingZoom(room: Size, scale = 1): number {
-  if (room.width < phoneWidth) return Math.max(0.4, Math.min(1, room.width / leastOnPhone.width, room.height / leastOnPhone.height));
+  if (room.width < phoneWidth) return Math.max(0.4, Math.min(1, room.width / minOnPhone.width, room.height / minOnPhone.height));
   const near = Math.min(room.width / designed.width, room.height / designed.height);
   if (near > 1.08 * scale) return Math.min(near, 1.4 * scale);
   return Math.min(scale, Math.max(0.3, Math.min(room.width / least.width, room.height / least.height)));
@@ -90,7 +90,7 @@ export function layoutMachines(machines: Iterable<MachineRecord>, room: Size = d
   const of = (...roles: MachineRecord['role'][]) =>
     roles.flatMap((role) => all.filter((machine) => machine.role === role).sort((a, b) => a.slot - b.slot));
   const isSeen = (machine: MachineRecord) => wish.outside?.has(machine.name) === true;
-  const cast: Cast = {
+  const groups: MachineGroups = {
     masters: of('master'),
     members: of('etcd'),
     workers: of('worker'),
@@ -98,12 +98,12 @@ export function layoutMachines(machines: Iterable<MachineRecord>, room: Size = d
     balancer: of('load-balancer'),
     right: of('traffic', 'cloud', 'registry').filter(isSeen),
   };
-  const isExternal = cast.members.length > 0;
-  const places = room.width < phoneWidth ? layoutPhone(cast, room, wish.focus ?? []) : layoutGround(cast, room);
-  return { ...places, etcd: { members: (isExternal ? cast.members : cast.masters).length, isExternal } };
+  const isExternal = groups.members.length > 0;
+  const places = room.width < phoneWidth ? layoutPhone(groups, room, wish.focus ?? []) : layoutGround(groups, room);
+  return { ...places, etcd: { members: (isExternal ? groups.members : groups.masters).length, isExternal } };
 }
 
-interface Cast {
+interface MachineGroups {
   readonly masters: readonly MachineRecord[];
   readonly members: readonly MachineRecord[];
   readonly workers: readonly MachineRecord[];
@@ -112,8 +112,8 @@ interface Cast {
   readonly right: readonly MachineRecord[];
 }
 
-function layoutGround(cast: Cast, room: Size): Omit<Layout, 'etcd'> {
-  const { masters, members, workers } = cast;
+function layoutGround(groups: MachineGroups, room: Size): Omit<Layout, 'etcd'> {
+  const { masters, members, workers } = groups;
   const width = Math.min(
     Math.max(room.width, least.width),
     workers.length > 5 || masters.length + members.length > 3 ? 1400 : designed.width,
@@ -177,14 +177,14 @@ function layoutGround(cast: Cast, room: Size): Omit<Layout, 'etcd'> {
   const workersHeight = isAlone ? 0 : rows * h + (rows - 1) * space;
   const bottom = isAlone && isWide ? height : top + gap.h + workersHeight;
 
-  // Those outside.
+  // The machines outside the cluster.
   const sideLane = [...boxes.values()][0]?.lane ?? 18;
   if (hasSides) {
-    cast.left.forEach((machine, at) =>
+    groups.left.forEach((machine, at) =>
       put(machine, { x: 0, y: plate + at * 126, w: sideWidth, h: sideWidth, face: 'card', lane: sideLane, podArea: undefined, row: -1 }),
     );
-    const one = cast.right.length === 1;
-    cast.right.forEach((machine, at) => {
+    const one = groups.right.length === 1;
+    groups.right.forEach((machine, at) => {
       const rect = { x: width - sideWidth - 6, y: one ? plate : at * 64, w: sideWidth + 6, h: one ? sideWidth : 56 };
       put(machine, { ...rect, face: 'card', lane: sideLane, podArea: undefined, row: -1 });
     });
@@ -192,12 +192,12 @@ function layoutGround(cast: Cast, room: Size): Omit<Layout, 'etcd'> {
   const pillY = top + gap.h - 42;
   const pill = (machine: MachineRecord, x: number, w: number) =>
     put(machine, { x, y: pillY, w, h: 30, face: 'pill', lane: top + 18, podArea: undefined, row: -1 });
-  cast.balancer.forEach((machine) => pill(machine, width / 2 - 70, 140));
+  groups.balancer.forEach((machine) => pill(machine, width / 2 - 70, 140));
   let rightEnd = width;
   if (!hasSides) {
-    cast.left.forEach((machine, at) => pill(machine, at * 110, 100));
-    const each = Math.min(156, (width / 2 - 80) / Math.max(1, cast.right.length));
-    for (const machine of [...cast.right].reverse()) {
+    groups.left.forEach((machine, at) => pill(machine, at * 110, 100));
+    const each = Math.min(156, (width / 2 - 80) / Math.max(1, groups.right.length));
+    for (const machine of [...groups.right].reverse()) {
       pill(machine, rightEnd - each + 8, each - 8);
       rightEnd -= each;
     }
@@ -254,12 +254,12 @@ function windowOf(row: readonly MachineRecord[], focus: readonly string[]) {
 }
 
 /** Masters side by side, so that an election can be seen. Below them the worker that matters is wide and its neighbours are narrow. */
-function layoutPhone(cast: Cast, room: Size, focus: readonly string[]): Omit<Layout, 'etcd'> {
-  const width = Math.max(leastOnPhone.width, room.width);
-  const height = Math.max(leastOnPhone.height, room.height);
+function layoutPhone(groups: MachineGroups, room: Size, focus: readonly string[]): Omit<Layout, 'etcd'> {
+  const width = Math.max(minOnPhone.width, room.width);
+  const height = Math.max(minOnPhone.height, room.height);
   const [space, narrow, pillWidth, pagerWidth] = [6, 56, 136, 52];
-  const masters = windowOf([...cast.masters, ...cast.members], focus);
-  const workers = windowOf(cast.workers, focus);
+  const masters = windowOf([...groups.masters, ...groups.members], focus);
+  const workers = windowOf(groups.workers, focus);
   const isAlone = workers.shown.length === 0;
   const hasColumns = masters.shown.length > 1;
   const upper = Math.round(hasColumns ? Math.min(230, Math.max(170, height * 0.5)) : Math.min(156, height * 0.37));
@@ -283,7 +283,8 @@ function layoutPhone(cast: Cast, room: Size, focus: readonly string[]): Omit<Lay
   }
 
   // The lane holds the pager, the pods without a node, and one machine from outside the cluster.
-  const guest = [...cast.left, ...cast.balancer, ...cast.right].find(({ name }) => focus.includes(name)) ?? cast.right[0];
+  const outside = [...groups.left, ...groups.balancer, ...groups.right];
+  const [guest = groups.right[0]] = focus.flatMap((wanted) => outside.filter(({ name }) => name === wanted));
   if (guest !== undefined && !isAlone)
     put(guest, { x: width - pillWidth, y: upper + 4, w: pillWidth, h: 30, face: 'pill', podArea: undefined, row: -1 });
   const from = [masters, workers].filter((row) => row.hasMore).length * pagerWidth;

@@ -59,13 +59,16 @@ export function wiresOf(layout: Layout): readonly Line[] {
       lines.push(straight(first.name, box.name, { x: center(box).x, y: box.y - 10 }, { x: center(box).x, y: box.y }));
   for (const box of side) {
     if (box === balancer) continue;
-    const worker = workers.at(-1);
     // Visitors and images reach the workers directly, never through the control plane.
-    if ((box.role === 'traffic' || box.role === 'registry') && worker !== undefined) {
+    if ((box.role === 'traffic' || box.role === 'registry') && workers.length > 0) {
       const { x, y } = center(box);
       // Cards stand above each other: their wires pass beside them.
       const aside = box.face === 'card' ? box.x - 10 : x;
-      lines.push(straight(worker.name, box.name, { x: Math.min(aside, worker.x + worker.w - 20), y: worker.y }, { x: aside, y }, { x, y }));
+      for (const worker of workers) {
+        const socket = { x: worker.x + worker.w - 28, y: worker.y };
+        const railY = worker.y - 6;
+        lines.push(straight(worker.name, box.name, socket, { x: socket.x, y: railY }, { x: aside, y: railY }, { x: aside, y }, { x, y }));
+      }
     } else if (box.face === 'pill' && balancer !== undefined)
       lines.push(straight(balancer.name, box.name, center(balancer), { x: center(box).x, y: center(box).y }));
     else if (box.face === 'pill') lines.push(straight(first.name, box.name, { x: center(box).x, y: first.h }, center(box)));

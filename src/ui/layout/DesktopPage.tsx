@@ -12,6 +12,9 @@ import { Inspector } from './Inspector.tsx';
 import { Past } from './Past.tsx';
 import { TimeBar } from './TimeBar.tsx';
 import { TopBar } from './TopBar.tsx';
+import { useLesson } from '../panels/lesson/lesson-state.ts';
+import { useStory } from '../store/story-store.ts';
+import { Objects } from '../story/Objects.tsx';
 import css from './page.module.css';
 
 /** Pixels of the window's edges that are covered, so that the picture stands clear of them. */
@@ -20,7 +23,7 @@ const cardWidth = 408;
 const foot = 88;
 const inspectorWidth = 384;
 /** In a narrower window the inspector lies over the picture. */
-const leastPictureWidth = 640;
+const minPictureWidth = 640;
 const subtitleHeight = 104;
 /** On a projector everything is this much larger, and the subtitle lies over the time bar. */
 const projectorZoom = 1.25;
@@ -45,7 +48,7 @@ export function DesktopPage() {
   const clear = {
     left: folded ? 16 : cardWidth,
     top,
-    right: isInspecting && width - (folded ? 0 : cardWidth) - inspectorWidth >= leastPictureWidth ? inspectorWidth : 16,
+    right: isInspecting && width - (folded ? 0 : cardWidth) - inspectorWidth >= minPictureWidth ? inspectorWidth : 16,
     // The subtitle's place is always kept: the picture does not move when a story begins.
     bottom: foot + (hasDrawer ? drawerHeight + 8 + toolsHeight : belowPicture),
   };
@@ -66,6 +69,7 @@ export function DesktopPage() {
           <Card />
         </aside>
         <div className={css.film}>
+          {!hasDrawer && !isProjector && <LessonObjects />}
           <Past />
           <Subtitle />
         </div>
@@ -83,5 +87,19 @@ export function DesktopPage() {
       <Dock />
       <TimeBar />
     </div>
+  );
+}
+
+/** A lesson fills the card, so the list of objects uses the subtitle's place while that is free. */
+function LessonObjects() {
+  const isInLesson = useLesson((state) => state.phase === 'running');
+  const isFree = useStory((state) => state.told === undefined && state.offered === undefined && !state.isComing);
+  return (
+    isInLesson &&
+    isFree && (
+      <div className={css.objects}>
+        <Objects limit={3} />
+      </div>
+    )
   );
 }

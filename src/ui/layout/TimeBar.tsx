@@ -13,6 +13,7 @@ import { useStory } from '../store/story-store.ts';
 import { axisFor, type Axis } from '../timeline/axis.ts';
 import { closeDrawer, openDrawer, useView } from '../store/view-store.ts';
 import { MenuButton } from '../design/MenuButton.tsx';
+import { Scrubber } from '../timeline/Scrubber.tsx';
 import css from './page.module.css';
 
 export function TimeBar({ compact = false }: { readonly compact?: boolean }) {
@@ -78,7 +79,7 @@ function Speed() {
   );
 }
 
-const mostMarks = 40;
+const maxMarks = 40;
 
 function Track() {
   const say = useSay();
@@ -99,6 +100,7 @@ function Track() {
   return (
     <div className={css.track}>
       <Progress axis={axis} />
+      <Scrubber axis={axis} />
       {marks.map((moment) => {
         const text = `${clock(moment.atMs).slice(0, -4)} ${say(moment.sentence)}`;
         return (
@@ -120,29 +122,16 @@ function Track() {
 }
 
 function Progress({ axis }: { readonly axis: Axis }) {
-  const { t } = useTranslation();
   const part = useRun((state) => Math.round(axis.toPart(state.nowMs) * 1000) / 10);
   return (
     <>
       <span className={css.passed} style={{ width: `${part}%` }} />
       <span className={css.head} style={{ left: `${part}%` }} />
-      <input
-        type="range"
-        className={css.scrub}
-        aria-label={t('timeline.scrub')}
-        min={0}
-        max={1000}
-        value={part * 10}
-        onChange={(event) => {
-          const toMs = axis.toMs(Number(event.target.value) / 1000);
-          session.control(toMs >= axis.endMs - 1000 ? { control: 'live' } : { control: 'seek', toMs });
-        }}
-      />
     </>
   );
 }
 
 function worthAMark(moments: readonly Moment[]): readonly Moment[] {
   const first = moments.find(({ lane }) => lane === 'input' || lane === 'fault');
-  return first === undefined ? [] : moments.filter(({ atMs }) => atMs >= first.atMs).slice(-mostMarks);
+  return first === undefined ? [] : moments.filter(({ atMs }) => atMs >= first.atMs).slice(-maxMarks);
 }

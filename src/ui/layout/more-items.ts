@@ -7,7 +7,8 @@ import { startPreset, startRun } from '../store/boot.ts';
 import { returnToOwnCluster } from '../store/disaster.ts';
 import { runStore } from '../store/run-store.ts';
 import { settingsStore } from '../store/settings.ts';
-import { viewStore, type Dialog } from '../store/view-store.ts';
+import { select, viewStore, type Dialog } from '../store/view-store.ts';
+import { scene } from '../store/scene-store.ts';
 
 const opens = (dialog: Dialog, label: string): MenuItem => ({ label, run: () => viewStore.setState({ dialog }) });
 
@@ -19,9 +20,12 @@ export function moreItems(isPhone: boolean): MenuItems {
   const presets = presetNames
     .filter((name) => name !== 'conformance')
     .map((name) => ({ label: t(`preset.${name}`), isChecked: name === run?.preset, run: () => startPreset(name) }));
+  // A phone's picture has room for only a few machines.
+  const machines = [...scene.store.getState().machines.values()].map(({ id, name }) => ({ label: name, run: () => select(id) }));
   return [
     isPhone && { label: language === 'ko' ? 'English' : '한국어', run: () => void setLanguage(language === 'ko' ? 'en' : 'ko') },
     isPhone && ownCluster !== undefined && { label: t('top.back', { ns: 'page' }), run: returnToOwnCluster },
+    isPhone && { label: t('top.machines', { ns: 'page' }), items: machines },
     { label: t('top.cluster', { ns: 'page' }), items: presets },
     ...softwareItems(run),
     opens('providers', t('title', { ns: 'providers' })),

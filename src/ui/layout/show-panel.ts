@@ -2,7 +2,7 @@
 import { terminalStore } from '../store/terminal-store.ts';
 import { openDrawer, viewStore } from '../store/view-store.ts';
 
-export type Panel = 'lesson' | 'story' | 'etcd' | 'terminal' | 'editor' | 'inspector' | 'traffic';
+export type Panel = 'lesson' | 'story' | 'etcd' | 'terminal' | 'editor' | 'traffic';
 
 export function showPanel(panel: Panel): void {
   switch (panel) {
@@ -10,8 +10,7 @@ export function showPanel(panel: Panel): void {
     case 'story':
       viewStore.setState({ cardFolded: false, phoneTab: 'story' });
       return;
-    case 'inspector':
-      return;
+
     case 'terminal':
       openDrawer('terminal');
       focusWhenThere('#terminal-line');

@@ -8,14 +8,11 @@ export interface Opening {
   readonly options: StartOptions;
 }
 
-type ReadRun = (hash: string, isFirst: boolean) => Promise<Opening | undefined>;
-
 /** Links that carry a whole run (`#run=...`) are read by the share panel, which is loaded only then. */
 async function linkedRun(isFirst: boolean): Promise<Opening | undefined> {
   if (!location.hash.startsWith('#run=')) return undefined;
-  const readers = import.meta.glob<{ readonly readRun: ReadRun }>('../panels/share/read-run.ts');
-  const reader = await readers['../panels/share/read-run.ts']?.();
-  return await reader?.readRun(location.hash, isFirst);
+  const { readRun } = await import('../panels/share/read-run.ts');
+  return readRun(location.hash, isFirst);
 }
 
 /** A link that is put into the address of the open page opens there; one that cannot be opened leaves the cluster as it is. */

@@ -14,7 +14,7 @@ const loadLinks = () => import('../../session/link.ts');
 const key = 'terrarium.place';
 const everyMs = 4000;
 /** Longer ones cannot be read back (`session/link.ts`). */
-const mostCharacters = 190_000;
+const maxCharacters = 190_000;
 
 /** Saves the place now and then, while something has been done to the cluster. */
 export async function keepPlace(): Promise<void> {
@@ -37,7 +37,7 @@ export async function keepPlace(): Promise<void> {
       ownLink: ownCluster && encodeLink({ run: ownCluster.run, momentMs: ownCluster.atMs }),
       ...(told === undefined || told.isAtEnd ? {} : { root: told.story.root, step: told.story.steps.length }),
     });
-    if (place === saved || place.length > mostCharacters) return;
+    if (place === saved || place.length > maxCharacters) return;
     saved = place;
     try {
       localStorage.setItem(key, place);

@@ -8,7 +8,7 @@ export interface TerminalEntry {
   readonly text: string;
 }
 
-const mostEntries = 2000;
+const maxEntries = 2000;
 /** A program that never ends its line gets a new entry after so many characters. */
 const longestLine = 50_000;
 let nextId = 1;
@@ -44,7 +44,7 @@ export function write(entries: readonly TerminalEntry[], kind: TerminalEntry['ki
   const whole = goesOn
     ? [...before.slice(0, -1), { ...open, text: overwrite(open.text + rest) }]
     : [...before, { id: nextId++, kind, text: overwrite(rest) }];
-  return whole.length > mostEntries ? whole.slice(-mostEntries) : whole;
+  return whole.length > maxEntries ? whole.slice(-maxEntries) : whole;
 }
 
 /** A running program's unfinished last line, e.g. a container shell's prompt `/ # `. Input continues on it. */

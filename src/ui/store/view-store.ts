@@ -67,11 +67,11 @@ export function select(thing: ThingId | undefined): void {
   viewStore.setState({ selected: thing });
 }
 
-const mostDrawers = 2;
+const maxDrawers = 2;
 /** Opens a drawer beside the one that is open, whatever the size of the page. */
 export function openDrawer(drawer: Drawer): void {
   viewStore.setState(({ drawers }) => ({
-    drawers: [...drawers.filter((each) => each !== drawer), drawer].slice(-mostDrawers),
+    drawers: [...drawers.filter((each) => each !== drawer), drawer].slice(-maxDrawers),
     phoneTab: drawer === 'terminal' || drawer === 'yaml' ? drawer : 'more',
   }));
 }

@@ -5,14 +5,14 @@ import { clock } from '../i18n/format.ts';
 import { useSay } from '../i18n/say.ts';
 import { useRun } from '../store/run-store.ts';
 import { tell } from '../store/telling.ts';
-import { select, useView, viewStore } from '../store/view-store.ts';
+import { useView, viewStore } from '../store/view-store.ts';
 import { BareGuide } from './BareGuide.tsx';
 import { showWhatApplyDoes } from './first-story.ts';
-import { useScene } from '../store/scene-store.ts';
+import { Objects } from './Objects.tsx';
 import { returnToOwnCluster } from '../store/disaster.ts';
 import css from './story.module.css';
 
-const mostDone = 8;
+const maxDone = 8;
 
 export function PlayCard() {
   const { t } = useTranslation('page');
@@ -21,7 +21,7 @@ export function PlayCard() {
   const isBare = useRun((run) => run.run?.preset === 'bare');
   const isAway = useView((view) => view.ownCluster !== undefined);
   const title = isAway ? 'play.practice' : 'play.title';
-  const done = moments.filter(({ lane }) => lane === 'input' || lane === 'fault').slice(-mostDone);
+  const done = moments.filter(({ lane }) => lane === 'input' || lane === 'fault').slice(-maxDone);
   return (
     <div className={css.card} data-play>
       <h2 className={css.title}>{t(isBare ? 'bare.title' : title)}</h2>
@@ -44,7 +44,7 @@ export function PlayCard() {
           {t('play.lessons')}
         </Button>
       </div>
-      <Objects />
+      <Objects limit={12} />
       {done.length > 0 && (
         <>
           <h3 className={css.heading}>{t('play.done')}</h3>
@@ -61,34 +61,5 @@ export function PlayCard() {
         </>
       )}
     </div>
-  );
-}
-
-const mostObjects = 12;
-
-/** The reader's workloads and Services. Choosing one lights its pods in the picture. */
-function Objects() {
-  const { t } = useTranslation('page');
-  const objects = useScene((scene) => scene.objects);
-  const selected = useView((view) => view.selected);
-  const own = [...objects.values()].filter(
-    ({ selector, owner, namespace }) => selector !== null && owner === null && namespace !== 'kube-system',
-  );
-  if (own.length === 0) return null;
-  return (
-    <>
-      <h3 className={css.heading}>{t('play.objects')}</h3>
-      <ul className={`${css.done} ${css.objects}`}>
-        {own.slice(-mostObjects).map(({ id, kind, name, summary }) => (
-          <li key={id}>
-            <button type="button" aria-pressed={id === selected} onClick={() => select(id)} data-object={`${kind}/${name}`}>
-              <small>{kind}</small>
-              <span>{name}</span>
-              <small>{summary}</small>
-            </button>
-          </li>
-        ))}
-      </ul>
-    </>
   );
 }

@@ -1,13 +1,15 @@
 // The timeline with its lanes. Drag or click to see the cluster at an earlier moment.
-import { memo, useEffect, useMemo, useRef, useState } from 'react';
+import { memo, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Moment } from '../../session/protocol.ts';
 import { clock, span } from '../i18n/format.ts';
 import { useSay } from '../i18n/say.ts';
-import { runStore, useRun } from '../store/run-store.ts';
+import { useRun } from '../store/run-store.ts';
 import { session } from '../store/session-client.ts';
 import { axisFor, type Axis } from './axis.ts';
 import { spansOf } from './spans.ts';
+import { Scrubber } from './Scrubber.tsx';
+import { useSize } from '../design/use-size.ts';
 import css from './timeline.module.css';
 
 type Lane = 'fault' | 'leadership' | 'quorum' | 'api' | 'node' | 'traffic';
@@ -34,9 +36,9 @@ interface Mark {
 export const Timeline = memo(function Timeline() {
   const { t } = useTranslation();
   const track = useRef<HTMLDivElement>(null);
-  const [width, setWidth] = useState(800);
+  const { width } = useSize(track);
   const moments = useRun((run) => run.moments);
-  // The end is taken coarsely: the axis need not be made anew for every frame.
+  // Whole seconds, so that the axis does not change with every frame.
   const endMs = useRun((run) => Math.ceil(run.endMs / 1000) * 1000);
   const axis = useMemo(
     () =>
@@ -51,14 +53,6 @@ export const Timeline = memo(function Timeline() {
   // Hovering over a mark highlights its causes and consequences.
   const [pointed, setPointed] = useState<number | undefined>(undefined);
 
-  useEffect(() => {
-    const element = track.current;
-    if (element === null) return undefined;
-    const observer = new ResizeObserver(([entry]) => setWidth(entry?.contentRect.width ?? 800));
-    observer.observe(element);
-    return () => observer.disconnect();
-  }, []);
-
   return (
     <div className={css.timeline} role="group" aria-label={t('timeline.label')}>
       <div className={css.names} aria-hidden="true">
@@ -67,7 +61,7 @@ export const Timeline = memo(function Timeline() {
         ))}
       </div>
       <div className={css.track} ref={track}>
-        <Scrubber axis={axis} track={track} />
+        <Scrubber axis={axis} />
         {lanes.map((lane) => (
           <div key={lane} className={css.lane} />
         ))}
@@ -146,7 +140,7 @@ function bucket(moments: readonly Moment[], axis: Axis, width: number): readonly
   return [...marks.values()];
 }
 
-/** The fault or input at the bottom of it. */
+/** The fault or input that caused the moment. */
 const rootOf = (moment: Moment): number => (moment.because === 0 ? moment.id : moment.because);
 
 const shapes = {
@@ -208,51 +202,5 @@ function Playhead({ axis }: { readonly axis: Axis }) {
       <span className={css.future} style={{ left: `${axis.toPart(endMs) * 100}%` }} />
       <span className={css.playhead} style={{ left: `${axis.toPart(nowMs) * 100}%` }} />
     </>
-  );
-}
-
-function Scrubber({ axis, track }: { readonly axis: Axis; readonly track: React.RefObject<HTMLDivElement | null> }) {
-  const { t } = useTranslation();
-  const seconds = useRun((run) => Math.round(run.nowMs / 1000));
-  const end = useRun((run) => Math.round(run.endMs / 1000));
-  const asked = useRef(0);
-  const seekTo = (clientX: number): void => {
-    const bounds = track.current?.getBoundingClientRect();
-    if (bounds === undefined) return;
-    const toMs = axis.toMs((clientX - bounds.left) / bounds.width);
-    cancelAnimationFrame(asked.current);
-    asked.current = requestAnimationFrame(() => {
-      const { endMs } = runStore.getState();
-      if (toMs >= endMs - 1) session.control({ control: 'live' });
-      else session.control({ control: 'seek', toMs });
-    });
-  };
-  return (
-    <div
-      className={css.scrub}
-      role="slider"
-      tabIndex={0}
-      aria-label={t('timeline.scrub')}
-      aria-valuemin={0}
-      aria-valuemax={end}
-      aria-valuenow={seconds}
-      aria-valuetext={t('timeline.value', { now: clock(seconds * 1000), end: clock(end * 1000) })}
-      onPointerDown={(event) => {
-        event.currentTarget.setPointerCapture(event.pointerId);
-        seekTo(event.clientX);
-      }}
-      onPointerMove={(event) => {
-        if (event.currentTarget.hasPointerCapture(event.pointerId)) seekTo(event.clientX);
-      }}
-      onKeyDown={(event) => {
-        const by = { ArrowLeft: -1000, ArrowRight: 1000, PageUp: 10_000, PageDown: -10_000 }[event.code];
-        if (by !== undefined) session.control({ control: 'seek-by', byMs: event.shiftKey ? by * 10 : by });
-        else if (event.code === 'Home') session.control({ control: 'seek', toMs: 0 });
-        else if (event.code === 'End') session.control({ control: 'live' });
-        else return;
-        event.preventDefault();
-        event.stopPropagation();
-      }}
-    />
   );
 }

@@ -35,6 +35,12 @@ export class Aftermath extends Teller {
       this.tell(root, 'action', `without.${program}`, { node: shortMachine(root.machine) }, this.subject);
   }
 
+  /** Offers the command that ends the fault, unless the story has a more specific offer. */
+  offerRepair(command: Offer['command']): void {
+    this.remedy ??= { label: { key: 'offer.undo-fault', params: {} }, command };
+    this.renew();
+  }
+
   override see(event: TraceEvent): void {
     const data = event.data as TracedEvent;
     if (data.type === 'process.started' && event.machine === this.root.machine && data.name === this.process && this.once('restarted')) {

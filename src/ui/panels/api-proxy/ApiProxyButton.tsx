@@ -11,11 +11,11 @@ export function ApiProxyButton() {
   const { t } = useTranslation();
   const link = useApiProxy((proxy) => proxy.link);
   const [open, setOpen] = useState(false);
-  useEffect(() => setProxyLabel(t('door.from')), [t]);
+  useEffect(() => setProxyLabel(t('apiProxy.from')), [t]);
   if (link === 'absent') return null;
   return (
     <>
-      <IconButton label={`${t('door.title')}: ${t(`door.${link}`)}`} onClick={() => setOpen(true)} data-door={link}>
+      <IconButton label={`${t('apiProxy.title')}: ${t(`apiProxy.${link}`)}`} onClick={() => setOpen(true)} data-api-proxy={link}>
         <Plug size={16} style={link === 'joined' ? { color: 'var(--good)' } : {}} />
       </IconButton>
       {open && (

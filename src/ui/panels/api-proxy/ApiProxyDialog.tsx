@@ -9,26 +9,26 @@ export function ApiProxyDialog({ close }: { readonly close: () => void }) {
   const { link, kubeconfig, url, requests } = useApiProxy((proxy) => proxy);
   const lines = `export KUBECONFIG=${kubeconfig}\nkubectl get nodes\nkubectl create deployment hello --image=nginx --replicas=3`;
   return (
-    <DialogFrame title={t('door.title')} closeLabel={t('door.close')} close={close} focusAfter="[data-door]">
+    <DialogFrame title={t('apiProxy.title')} closeLabel={t('apiProxy.close')} close={close} focusAfter="[data-api-proxy]">
       <section className={css.part}>
         <p role="status">
-          {t(`door.${link}`)} {link === 'joined' ? t('door.count', { count: requests }) : ''}
+          {t(`apiProxy.${link}`)} {link === 'joined' ? t('apiProxy.count', { count: requests }) : ''}
         </p>
         {kubeconfig !== '' && (
           <>
-            <p>{t('door.about', { url })}</p>
+            <p>{t('apiProxy.about', { url })}</p>
             <textarea
               className={css.text}
-              aria-label={t('door.lines')}
+              aria-label={t('apiProxy.lines')}
               readOnly
               rows={4}
               value={lines}
-              data-door-lines
+              data-api-proxy-lines
               onFocus={(event) => event.currentTarget.select()}
             />
           </>
         )}
-        <p>{t('door.paused')}</p>
+        <p>{t('apiProxy.paused')}</p>
       </section>
     </DialogFrame>
   );

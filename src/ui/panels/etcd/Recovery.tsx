@@ -38,7 +38,7 @@ export function Recovery() {
   );
 }
 
-const mostShown = 40;
+const maxShown = 40;
 
 /** Lists the writes that the snapshot lacks. Leases come last, because they change constantly. */
 function Lost({ machine }: { readonly machine: string }) {
@@ -59,13 +59,13 @@ function Lost({ machine }: { readonly machine: string }) {
         <p className={css.soft}>{t('recovery.lostCount', { count: writes.length, revision: answer.revision })}</p>
       )}
       <ul data-lost className={css.lost}>
-        {writes.slice(0, mostShown).map(({ key, what }) => (
+        {writes.slice(0, maxShown).map(({ key, what }) => (
           <li key={key} data-what={what}>
             <code>{key}</code> {t(`recovery.gone.${what}`)}
           </li>
         ))}
       </ul>
-      {writes.length > mostShown ? <p className={css.soft}>{t('recovery.more', { count: writes.length - mostShown })}</p> : null}
+      {writes.length > maxShown ? <p className={css.soft}>{t('recovery.more', { count: writes.length - maxShown })}</p> : null}
     </section>
   );
 }

@@ -5,7 +5,7 @@ import { useScene } from '../../store/scene-store.ts';
 import { useAnswer } from './ask.ts';
 import css from './inspector.module.css';
 
-const mostNodes = 20;
+const maxNodes = 20;
 
 interface Decision {
   readonly atMs: number;
@@ -51,7 +51,7 @@ export function Decisions({ pod }: { readonly pod?: string }) {
       {decision.message !== '' && <p>{decision.message}</p>}
       <p className={css.soft}>{t('inspector.scoring')}</p>
       <ul className={css.list} data-scores>
-        {nodes.slice(0, mostNodes).map((node) => (
+        {nodes.slice(0, maxNodes).map((node) => (
           <li key={node}>
             <details>
               <summary>

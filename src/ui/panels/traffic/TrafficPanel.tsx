@@ -1,4 +1,4 @@
-// A client that sends requests to a Service, and how it fares: success and latency over the seconds that are kept.
+// Starts and stops a client that sends requests to a Service, and charts their success rate and latency.
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { TrafficRecord } from '../../../scene/records.ts';
@@ -78,7 +78,7 @@ export function TrafficPanel() {
         {running.length === 0 ? (
           <p className={panels.hint}>{t('traffic.none')}</p>
         ) : (
-          running.map((one) => <Fare key={one.id} traffic={one} />)
+          running.map((one) => <Results key={one.id} traffic={one} />)
         )}
       </div>
     </div>
@@ -90,7 +90,7 @@ const height = 36;
 /** The success rate is computed over this many seconds. */
 const recent = 5;
 
-function Fare({ traffic }: { readonly traffic: TrafficRecord }) {
+function Results({ traffic }: { readonly traffic: TrafficRecord }) {
   const { t } = useTranslation();
   const { seconds } = traffic;
   const lately = seconds.slice(-recent);
@@ -100,7 +100,7 @@ function Fare({ traffic }: { readonly traffic: TrafficRecord }) {
   const latency = seconds.at(-1)?.meanMs;
   const slowest = Math.max(1, ...seconds.map((second) => second.meanMs));
   return (
-    <section className={css.fare}>
+    <section className={css.results}>
       <h3>
         {traffic.target} <small>{traffic.ratePerSecond}/s</small>
       </h3>

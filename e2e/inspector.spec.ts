@@ -1,0 +1,40 @@
+// The inspector and the menus, used on a running cluster.
+import { expect, test } from './page.ts';
+
+test('the inspector shows the work of a frozen controller and acts on workloads, containers and disks', async ({ terrarium }, info) => {
+  test.skip(info.project.name !== 'desktop-en', 'reads English sentences');
+  const { page } = terrarium;
+  const item = (name: string | RegExp) => page.getByRole('menuitem', { name }).first();
+  await terrarium.open();
+  await page.locator('[data-choice="play"]').click();
+  await terrarium.type('kubectl create deployment web --image=nginx --image=redis');
+  await expect(terrarium.pods('ready', 'default/web-')).toHaveCount(1);
+
+  await terrarium.actAndGoOn('process:m-k8s/kube-controller-manager', 'menu.freeze');
+  await terrarium.type('kubectl scale deployment web --replicas=3');
+  await terrarium.thing('process:m-k8s/kube-controller-manager').click();
+  await expect(page.locator('[data-gaps] [data-open="true"] td')).toHaveText(['Deployment web', '3', '1', 'add 2']);
+
+  await terrarium.pods('ready', 'default/web-').click();
+  await page.getByRole('button', { name: 'Kill the container redis' }).click();
+  await expect(page.locator('[data-story] h2')).toContainText('redis');
+  await page.keyboard.press('Escape');
+
+  await terrarium.machine('m-k8s').click({ button: 'right' });
+  await item('Disk').click();
+  await item(/slow/i).click();
+  await expect(page.locator('[data-remedy]')).toHaveText('Repair it');
+  await page.keyboard.press('Escape');
+  await expect(page.locator('[data-story]')).toHaveCount(0);
+  await page.locator('[data-skip]').click();
+  await expect(page.getByRole('alert')).toContainText('Skipped a wait of');
+
+  await page.locator('[data-more]').press('Enter');
+  await expect(item('Start another cluster')).toBeFocused();
+  await page.keyboard.press('Escape');
+  await expect(page.locator('[data-more]')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await item('Compare clouds').click();
+  await page.getByRole('button', { name: 'Start this cluster' }).first().click();
+  await expect(page.locator('[data-closed-box]')).toBeVisible();
+});
