@@ -1,5 +1,5 @@
 // Rewrites src/api/vendor/*.ts from the Go types and .proto files of Kubernetes. Run it by hand for a new version: see the README there.
-import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
 const [root, version] = process.argv.slice(2);
@@ -42,9 +42,14 @@ const constants = new Map();
 /** `core.v1.Pod` -> lower-case Go name of a field -> its number. The numbers in Go's struct tags are sometimes wrong. */
 const messages = new Map();
 
+/** `core.v1.Protocol TCP` -> the constant's comment, without its name */
+const meanings = new Map();
+/** `core.v1.Pod` -> field -> description */
+const documentation = new Map();
+
 const constantsByName = new Map();
 /** `Name Type = "value"`, `Name = Type("value")` or `Name = Type(v1.Other)` */
-const constantPattern = /^(?:\t|const )(\w+) +(?:(\w+) += |= (\w+)\()(?:"(.*?)"|([\w.]+))/gm;
+const constantPattern = /^((?:\t?\/\/.*\n)*)(?:\t|const )(\w+) +(?:(\w+) += |= (\w+)\()(?:"(.*?)"|([\w.]+))/gm;
 
 function readGo(home, source) {
   for (const [, comments, name, body = ''] of source.matchAll(/^((?:\/\/.*\n+)*)type (\w+) (?:struct \{\n([^]*?)^\}|.*)/gm)) {
@@ -54,12 +59,17 @@ function readGo(home, source) {
     });
     types.set(`${home}.${name}`, { comments, fields });
   }
-  for (const [, name, declared, converted, literal, other] of source.matchAll(constantPattern)) {
+  for (const [, comments, name, declared, converted, literal, other] of source.matchAll(constantPattern)) {
     const value = literal ?? constantsByName.get(qualify(home, other));
     if (value === undefined) continue;
     constantsByName.set(`${home}.${name}`, value);
     const type = `${home}.${declared ?? converted}`;
     constants.set(type, [...(constants.get(type) ?? []), value]);
+    const text = comments
+      .replace(/^\s*\/\/( ?\+.*)?/gm, '')
+      .trim()
+      .replace(new RegExp(`^${name}`), '');
+    meanings.set(`${type} ${value}`, text.replace(/\s+/g, ' ').trim());
   }
 }
 
@@ -70,15 +80,23 @@ function readProto(home, source) {
   }
 }
 
+function readDocumentation(home, source) {
+  for (const [, name, body] of source.matchAll(/^var map_(\w+) = map\[string\]string\{\n([^]*?),\n\}/gm))
+    documentation.set(`${home}.${name}`, JSON.parse(`{${body}}`));
+}
+
 for (const home of new Set([...definitions.keys()].map(packageOf))) {
   const folder = path.join(root, otherFolders[home] ?? `api/${home.replace('.', '/')}`);
   for (const file of readdirSync(folder).filter((each) => /^(types|types_jsonschema|watch)\.go$/.test(each)))
     readGo(home, readFileSync(path.join(folder, file), 'utf8'));
+  const documented = path.join(folder, 'types_swagger_doc_generated.go');
+  if (existsSync(documented)) readDocumentation(home, readFileSync(documented, 'utf8'));
   readProto(home, readFileSync(path.join(folder, 'generated.proto'), 'utf8'));
 }
 
 /** The fields that JSON shows: those of embedded structs stand beside the others. */
-const jsonFields = (name) => types.get(name).fields.flatMap((field) => (field.json === '' ? jsonFields(field.type) : [field]));
+const jsonFields = (name) =>
+  types.get(name).fields.flatMap((field) => (field.json === '' ? jsonFields(field.type) : [{ ...field, owner: name }]));
 
 function factsOf({ comments, goType, type, tags, options }, { isRequired, code }) {
   const [listType] = markers(comments, 'listType');
@@ -100,6 +118,7 @@ const fieldFacts = {};
 const enumValues = {};
 const structTypes = {};
 const protobufFields = {};
+const fieldDescriptions = {};
 
 function addMessage(name) {
   const fields = (protobufFields[name] = {});
@@ -120,6 +139,9 @@ for (const [name, fields] of definitions) {
   // No client sends a list.
   if (!(name.endsWith('List') && fields.has('items'))) addMessage(name);
   for (const field of jsonFields(name).filter(({ json }) => fields.has(json))) {
+    // The client lacks the description of every field whose type is a reference.
+    const description = documentation.get(field.owner)?.[field.json];
+    if (description && /^[@IT]/.test(fields.get(field.json).code)) fieldDescriptions[`${name}.${field.json}`] = description;
     const facts = factsOf(field, fields.get(field.json));
     if (Object.values(facts).some((value) => value !== undefined)) fieldFacts[`${name}.${field.json}`] = facts;
     if (facts.enumType !== undefined) enumValues[field.type] = [...new Set(constants.get(field.type))].sort();
@@ -142,3 +164,6 @@ writeFileSync(
     table('enumValues', 'readonly string[]', enumValues),
 );
 writeFileSync('src/api/vendor/protobuf-fields.ts', header + table('protobufFields', 'Readonly<Record<number, string>>', protobufFields));
+const enumMeanings = Object.entries(enumValues).map(([type, values]) => [type, values.map((value) => meanings.get(`${type} ${value}`))]);
+writeFileSync('src/api/vendor/enum-meanings.ts', header + table('enumMeanings', 'readonly string[]', Object.fromEntries(enumMeanings)));
+writeFileSync('src/api/vendor/field-descriptions.json', `${JSON.stringify(fieldDescriptions, undefined, 1)}\n`);

@@ -208,7 +208,7 @@ function wrap(text: string, indent: number): string {
       if (line !== '' && line.length + gap.length + word.length > 80 - indent) {
         lines.push(line);
         line = word;
-      } else line = line === '' ? word : line + gap + word;
+      } else line += gap + word;
     }
     lines.push(line);
   }
