@@ -3,7 +3,6 @@ import { describe } from './meta/descriptions.ts';
 import { definedFields, nonEmpty, omitEmpty } from './meta/defined-fields.ts';
 import { enumOf, unionFacts, factsOf } from './meta/structure-facts.ts';
 import { definitionOf, fullDefinitionName, patchStrategiesOf, type Definition, type Field, type Shape } from './meta/structure.ts';
-import { definitionOf, fullDefinitionName, type Definition, type Field, type Shape } from './meta/structure.ts';
 import { enumMeanings } from './vendor/enum-meanings.ts';
 
 /** Schemas that are no struct of the structure: the parts of a custom resource's schema that may be anything, and the server's version. */

@@ -17,7 +17,7 @@ import { registryFiles } from './image-files.ts';
 import {
   edgeConfig,
   adminConf,
-  containerdUnit,
+  runtimeUnits,
   kubeletUnit,
   masterUnits,
   networkUnits,
@@ -34,6 +34,7 @@ import { programs } from './programs.ts';
 import { etcdMachinesOf, controlPlaneMachines, nodesOf, type MachinePlan, type Topology } from './topology.ts';
 import { createCloudApi } from '../programs/cloud/cloud-api.ts';
 import { cloudMachine, createDataCenter } from './cloud/machines.ts';
+import type { RuntimeName } from '../wire/runtimes.ts';
 
 export interface ClusterOptions extends PresetOptions {
   readonly seed: number;
@@ -45,7 +46,7 @@ export interface ClusterOptions extends PresetOptions {
   /** `iptables` (default), `ipvs`, `nftables` or `userspace`. */
   readonly proxyMode?: string;
   /** See Topology. */
-  readonly runtime?: string;
+  readonly runtime?: RuntimeName;
   /** Called after the machines are created and before they are powered on. */
   readonly onCreated?: (world: World) => void;
   /** Sees every event from the first power-on. */
@@ -180,7 +181,7 @@ function roleOptions(context: Context, plan: MachinePlan): MachineOptions {
     ...(plan.role === 'master' || plan.role === 'worker' ? { [sourcesPath]: sourcesText() } : {}),
   };
   if (context.topology.bare === true && (plan.role === 'master' || plan.role === 'worker'))
-    return { ...common, units: [containerdUnit, kubeletUnit(context, plan)], files: { ...files, ...bareFiles(context, plan) } };
+    return { ...common, units: [...runtimeUnits(context), kubeletUnit(context, plan)], files: { ...files, ...bareFiles(context, plan) } };
   switch (plan.role) {
     case 'master':
       return {
@@ -191,14 +192,16 @@ function roleOptions(context: Context, plan: MachinePlan): MachineOptions {
     case 'worker':
       return {
         ...common,
-        units: [containerdUnit, kubeletUnit(context, plan), ...networkUnits(context.topology, plan)],
+        units: [...runtimeUnits(context), kubeletUnit(context, plan), ...networkUnits(context.topology, plan)],
         files: { ...files, ...nodeFiles(context, plan) },
       };
     case 'etcd':
       return {
         ...common,
         units:
-          context.topology.hardWay === true ? controlPlaneUnits(context, plan, ['etcd']) : [containerdUnit, kubeletUnit(context, plan)],
+          context.topology.hardWay === true
+            ? controlPlaneUnits(context, plan, ['etcd'])
+            : [...runtimeUnits(context), kubeletUnit(context, plan)],
         files: { ...files, ...nodeFiles(context, plan), ...etcdFiles(context, plan) },
       };
     case 'registry':

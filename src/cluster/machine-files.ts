@@ -17,7 +17,7 @@ import {
 import { kubeletConfigPath, kubeletConfigurationText } from '../programs/kubeadm/cluster-configuration.ts';
 import { firstBootConfigPath, type FirstBootConfig } from '../programs/kubeadm/first-boot.ts';
 import { kubeconfigFile } from '../programs/kubeadm/kubeconfig-file.ts';
-import { controlPlaneTaint, kubeletFlagsPath, kubeletFlagsText } from '../programs/kubeadm/kubelet-service.ts';
+import { controlPlaneTaint, kubeletFlagsPath, withRuntime, kubeletFlagsText } from '../programs/kubeadm/kubelet-service.ts';
 import {
   componentCommand,
   controlPlaneComponents,
@@ -31,6 +31,7 @@ import { encodeCertificate, encodePrivateKey } from '../wire/tls-handshake.ts';
 import type { Context } from './assemble-cluster.ts';
 import { preloadedImages } from './image-files.ts';
 import { etcdMachinesOf, controlPlaneMachines, nodesOf, type MachinePlan, type Topology } from './topology.ts';
+import { type RuntimeFacts, runtimes } from '../wire/runtimes.ts';
 
 /** The edge router sends traffic over every machine that runs workloads. */
 export function edgeConfig(topology: Topology): EdgeConfig {
@@ -47,7 +48,13 @@ export function adminConf({ plan, signer, topology }: Context): string {
   return kubeconfigFile({ server: `https://${plan.endpoint}`, ca: signer.authorities.ca.certificate, user: 'kubernetes-admin', identity });
 }
 
-export const containerdUnit = { program: 'containerd' } as const;
+const runtimeOf = ({ runtime = 'containerd' }: Topology): RuntimeFacts => runtimes[runtime];
+
+export function runtimeUnits({ topology }: Context) {
+  const { unit, daemon } = runtimeOf(topology);
+  const adapter = topology.runtime === 'docker' ? [{ program: 'cri-dockerd', name: 'cri-docker' }] : [];
+  return [{ program: 'containerd', name: unit, argv0: daemon }, ...adapter];
+}
 
 export function kubeletUnit({ topology }: Context, plan: MachinePlan) {
   const onControlPlane = plan.role === 'master';
@@ -69,7 +76,7 @@ export function masterUnits(context: Context, plan: MachinePlan) {
       plan,
       context.plan.externalEtcd === undefined ? controlPlaneComponents : controlPlaneComponents.filter((each) => each !== 'etcd'),
     );
-  const units = [containerdUnit, kubeletUnit(context, plan)];
+  const units = [...runtimeUnits(context), kubeletUnit(context, plan)];
   if (plan.slot !== 0) return units;
   const masters = topology.controlPlaneHasNodes ? controlPlaneMachines(topology).map((each) => each.name) : [];
   return [
@@ -117,15 +124,11 @@ export function bareFiles({ topology, plan, proxyMode }: Context, machine: Machi
             .join(''),
         }
       : {};
-  return { ...containerdFiles(topology), ...manifest, ...preloadedImages(machine, topology) };
+  return { ...runtimeFiles(topology), ...manifest, ...preloadedImages(machine, topology) };
 }
 
-function containerdFiles(topology: Topology): Record<string, unknown> {
-  const name = topology.runtime === undefined ? '' : `runtime_name = "${topology.runtime}"\n`;
-  return {
-    '/etc/containerd/config.toml':
-      `version = 3\n${name}${topology.instantRuntime ? 'instant = true\n' : ''}sandbox_image ` + `= "${pauseImage}"\n`,
-  };
+function runtimeFiles(topology: Topology): Record<string, unknown> {
+  return { [runtimeOf(topology).configPath]: `${topology.instantRuntime ? 'instant = true\n' : ''}sandbox_image = "${pauseImage}"\n` };
 }
 
 /** The control plane's processes without kubelets: the machine's init keeps them up. */
@@ -141,11 +144,11 @@ export function nodeFiles({ topology, plan, signer }: Context, machine: MachineP
     topology.equipped === true ? signedKubeletServing(signer, machine) : kubeletServing(signer.random, machine, signer.wallMs);
   const isNode = machine.role === 'worker' || (machine.role === 'master' && topology.controlPlaneHasNodes);
   const files: Record<string, unknown> = {
-    [kubeletConfigPath]: kubeletConfigurationText(topology, topology.maxPods),
+    [kubeletConfigPath]: withRuntime(kubeletConfigurationText(topology, topology.maxPods), runtimeOf(topology)),
     '/var/lib/kubelet/pki/kubelet.crt': encodeCertificate(serving.certificate),
     '/var/lib/kubelet/pki/kubelet.key': encodePrivateKey(serving.privateKey),
     '/etc/kubernetes/pki/ca.crt': encodeCertificate(signer.authorities.ca.certificate),
-    ...containerdFiles(topology),
+    ...runtimeFiles(topology),
     [kubeletFlagsPath]: kubeletFlagsText(
       machine.role === 'master' && isNode && !topology.controlPlaneSchedulable ? [controlPlaneTaint] : [],
     ),

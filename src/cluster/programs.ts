@@ -19,6 +19,7 @@ import { kubelet } from '../programs/kubelet/main.ts';
 import { loadBalancer } from '../programs/load-balancer/main.ts';
 import { registry } from '../programs/registry/main.ts';
 import { sshd } from '../programs/shell/sshd.ts';
+import { criDockerd } from '../programs/containerd/docker.ts';
 
 export const programs: readonly Program[] = [
   calicoInstall,
@@ -27,6 +28,7 @@ export const programs: readonly Program[] = [
   cniCalico,
   containerd,
   coredns,
+  criDockerd,
   etcd,
   firstBoot,
   genericServer,

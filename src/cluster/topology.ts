@@ -1,5 +1,6 @@
 // Which machines a cluster has and what each is for: plain data that presets fill and everything else reads.
 import type { Provider } from '../programs/cloud/providers.ts';
+import type { RuntimeName } from '../wire/runtimes.ts';
 
 /** `etcd`: a machine that holds a member of etcd and nothing else. */
 export type MachineRole = 'client' | 'load-balancer' | 'master' | 'etcd' | 'worker' | 'registry' | 'traffic' | 'cloud';
@@ -19,8 +20,8 @@ export interface MachinePlan {
 
 export interface Topology {
   readonly preset: string;
-  /** The name that the runtime reports over CRI: `containerd` (default), `cri-o` or `docker`. One program plays all three. */
-  readonly runtime?: string;
+  /** Default: containerd. */
+  readonly runtime?: RuntimeName;
   /** Set in a large cluster: the address of the machine that routes between the nodes' pod networks (decision 111). */
   readonly podRouter?: string;
   /** Set for a managed cluster. */

@@ -386,6 +386,8 @@ export interface ProcessStatus {
   readonly pid: number;
   readonly name: string;
   readonly program: string;
+  /** The name under which it was started, if that is not the program's. */
+  readonly argv0?: string | undefined;
   readonly args: readonly string[];
   readonly namespace: string;
   readonly state: 'running' | 'frozen' | 'exited';
@@ -441,6 +443,10 @@ export interface NatService {
   readonly affinitySeconds?: number;
   /** The source becomes the node's own address (traffic from outside the cluster, hairpin). */
   readonly masquerade?: boolean;
+  /** For showing: the kind of address, unless it is a cluster IP. */
+  readonly kind?: 'node port' | 'external IP' | 'loadbalancer IP';
+  /** For showing, on a cluster IP: the pod network. */
+  readonly clusterCidr?: string | undefined;
 }
 
 export interface Route {
@@ -505,6 +511,8 @@ export interface OperatingSystem {
   deleteNamespace(name: string): void;
   namespaces(): readonly string[];
   addAddress(namespace: string, address: string): void;
+  /** The addresses of all namespaces except the machine's own. */
+  podAddresses(): readonly string[];
   /** Full replacement of one owner's routes. */
   setRoutes(owner: string, routes: readonly Route[]): void;
   routes(): readonly Route[];

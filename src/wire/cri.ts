@@ -1,7 +1,5 @@
-// The container runtime interface (kubelet -> containerd over unix:/run/containerd/containerd.sock), carried as HTTP requests
+// The container runtime interface (from the kubelet to the runtime's socket, see runtimes.ts), carried as HTTP requests
 // `POST /runtime.v1.RuntimeService/RunPodSandbox` and so on, with these bodies. Names as in cri-api v1, thinned to what is used.
-
-export const criSocket = 'unix:/run/containerd/containerd.sock';
 
 export interface PodSandboxConfig {
   readonly metadata: { readonly name: string; readonly namespace: string; readonly uid: string; readonly attempt: number };
@@ -170,11 +168,19 @@ export interface CriMethods {
   'RuntimeService/PortForward': [{ readonly podSandboxId: string; readonly port: number }, object];
   /** Open response: a data frame of ContainerEvent for every change. */
   'RuntimeService/GetContainerEvents': [object, object];
+  /** No part of CRI: the list behind `docker ps`. */
+  'Docker/ListContainers': [object, { readonly containers: readonly DockerContainer[] }];
   'ImageService/ListImages': [object, { readonly images: readonly ImageRecord[] }];
   'ImageService/ImageStatus': [{ readonly image: string }, { readonly image?: ImageRecord }];
   'ImageService/PullImage': [PullImageRequest, { readonly imageRef: string }];
   'ImageService/RemoveImage': [{ readonly image: string }, object];
   'RuntimeService/ListContainerStats': [object, { readonly stats: readonly ContainerStats[] }];
+}
+export interface DockerContainer extends Pick<ContainerStatus, 'id' | 'image' | 'createdAtMs' | 'finishedAtMs' | 'exitCode' | 'logPath'> {
+  readonly name: string;
+  readonly command: string;
+  readonly isRunning: boolean;
+  readonly isSandbox: boolean;
 }
 export interface ContainerStats {
   readonly id: string;

@@ -2,12 +2,13 @@
 import type { NatService } from '../kernel/host.ts';
 import { sha256Hex } from '../api/meta/sha256.ts';
 
-export function renderRules(mode: string, rules: readonly NatService[]): string {
+/** `podAddresses` are those of the node's own pods. The output is shortened: it lacks counters and the chains for firewalls. */
+export function renderRules(mode: string, rules: readonly NatService[], podAddresses: readonly string[] = []): string {
   switch (mode) {
     case 'ipvs':
       return renderIpvs(rules);
     case 'nftables':
-      return renderNftables(rules);
+      return renderNftables(rules, podAddresses);
     case 'userspace':
       return renderUserspace(rules);
     default:
@@ -29,41 +30,77 @@ const split = (address: string): [string, string] => [
   address.slice(address.lastIndexOf(':') + 1),
 ];
 
-function renderIptables(rules: readonly NatService[]): string {
-  const nat: string[] = [];
-  const filter: string[] = [];
-  const done = new Set<string>();
-  for (const rule of rules) {
-    const [ip, port] = split(rule.address);
-    const match = `-d ${ip}/32 -p ${rule.transport} -m comment --comment "${rule.name} cluster IP" -m ${rule.transport} --dport ${port}`;
-    if (rule.backends.length === 0) {
-      filter.push(`-A KUBE-SERVICES ${match.replace(' cluster IP"', ' has no endpoints"')} -j REJECT --reject-with icmp-port-unreachable`);
-      continue;
-    }
-    const chain = `KUBE-SVC-${hash(`${rule.name}${rule.transport}`)}`;
-    nat.push(`-A KUBE-SERVICES ${match} -j ${rule.masquerade === true ? chain.replace('KUBE-SVC', 'KUBE-EXT') : chain}`);
-    if (rule.masquerade === true)
-      nat.push(
-        `-A ${chain.replace('KUBE-SVC', 'KUBE-EXT')} -m comment --comment ` +
-          `"masquerade traffic for ${rule.name} external destinations" -j KUBE-MARK-MASQ`,
-        `-A ${chain.replace('KUBE-SVC', 'KUBE-EXT')} -j ${chain}`,
-      );
-    if (done.has(chain)) continue;
-    done.add(chain);
-    rule.backends.forEach((backend, index) => {
-      const endpoint = `KUBE-SEP-${hash(`${rule.name}${rule.transport}${backend}`)}`;
-      const left = rule.backends.length - index;
-      const chance = left === 1 ? '' : ` -m statistic --mode random --probability ${(1 / left).toFixed(11)}`;
-      nat.push(`-A ${chain} -m comment --comment "${rule.name} -> ${backend}"${chance} -j ${endpoint}`);
-      const sticky = rule.affinitySeconds === undefined ? '' : ` -m recent --set --name ${endpoint} --mask 255.255.255.255 --rsource`;
-      nat.push(
-        `-A ${endpoint} -p ${rule.transport} -m comment --comment ` +
-          `"${rule.name}"${sticky} -m ${rule.transport} -j DNAT --to-destination ${backend}`,
-      );
-    });
-  }
-  return ['*filter', ...filter, 'COMMIT', '*nat', ':KUBE-SERVICES - [0:0]', ...nat, 'COMMIT', ''].join('\n');
+const comment = (text: string): string => `-m comment --comment "${text}"`;
+
+function matchOf({ address, transport, kind }: NatService, text: string, condition = ''): string {
+  const [ip, port] = split(address);
+  return `${condition}${kind === 'node port' ? '' : `-d ${ip}/32 `}-p ${transport} ${comment(text)} -m ${transport} --dport ${port}`;
 }
+
+/** One table as iptables-save prints it: the names of the chains, then their rules, chain by chain. A rule begins with its chain. */
+function tableText(name: string, rules: readonly string[]): string {
+  const chains = new Map<string, string>();
+  for (const rule of new Set(rules)) {
+    const chain = rule.slice(0, rule.indexOf(' '));
+    chains.set(chain, `${chains.get(chain) ?? ''}-A ${rule}\n`);
+  }
+  const builtIn = [...chains.keys()].filter((chain) => !chain.includes('-'));
+  const own = [...chains.keys()].filter((chain) => chain.includes('-')).sort();
+  const heads = [...builtIn.map((chain) => `:${chain} ACCEPT [0:0]\n`), ...own.map((chain) => `:${chain} - [0:0]\n`)];
+  return `*${name}\n${heads.join('')}${[...builtIn, ...own].map((chain) => chains.get(chain)).join('')}COMMIT\n`;
+}
+
+const entryRules = [
+  `PREROUTING ${comment('kubernetes service portals')} -j KUBE-SERVICES`,
+  `OUTPUT ${comment('kubernetes service portals')} -j KUBE-SERVICES`,
+  'KUBE-MARK-MASQ -j MARK --set-xmark 0x4000/0x4000',
+];
+
+function renderIptables(rules: readonly NatService[]): string {
+  const rejects = rules
+    .filter(({ backends }) => backends.length === 0)
+    .map((rule) => {
+      const chain = rule.kind === undefined ? 'KUBE-SERVICES' : 'KUBE-EXTERNAL-SERVICES';
+      return `${chain} ${matchOf(rule, `${rule.name} has no endpoints`)} -j REJECT --reject-with icmp-port-unreachable`;
+    });
+  const last = comment('kubernetes service nodeports; NOTE: this must be the last rule in this chain');
+  const nat = [...entryRules, ...rules.flatMap(natRules), `KUBE-SERVICES ${last} -m addrtype --dst-type LOCAL -j KUBE-NODEPORTS`];
+  return tableText('filter', rejects) + tableText('nat', nat);
+}
+
+/** With externalTrafficPolicy Local, outside traffic has its own list of backends. */
+const isLocalOnly = ({ kind, masquerade }: NatService): boolean => kind !== undefined && masquerade !== true;
+
+function natRules(rule: NatService): readonly string[] {
+  const { name, transport, backends, kind, clusterCidr, affinitySeconds } = rule;
+  if (backends.length === 0) return [];
+  const id = hash(name + transport);
+  const chain = `KUBE-${isLocalOnly(rule) ? 'SVL' : 'SVC'}-${id}`;
+  const label = kind === 'node port' ? name : `${name} ${kind ?? 'cluster IP'}`;
+  const first = kind === undefined ? chain : `KUBE-EXT-${id}`;
+  const lines = [`KUBE-${kind === 'node port' ? 'NODEPORTS' : 'SERVICES'} ${matchOf(rule, label)} -j ${first}`];
+  if (clusterCidr !== undefined) lines.push(`${chain} ${matchOf(rule, label, `! -s ${clusterCidr} `)} -j KUBE-MARK-MASQ`);
+  if (rule.masquerade === true) lines.push(`${first} ${comment(`masquerade traffic for ${name} external destinations`)} -j KUBE-MARK-MASQ`);
+  if (first !== chain) lines.push(`${first} -j ${chain}`);
+  for (const [index, backend] of backends.entries()) {
+    const endpoint = `KUBE-SEP-${hash(name + transport + backend)}`;
+    const left = backends.length - index;
+    // The kernel keeps a probability in 31 bits, so a third reads 0.33333333349.
+    const chance =
+      left === 1 ? '' : ` -m statistic --mode random --probability ${(Math.round(0x8000_0000 / left) / 0x8000_0000).toFixed(11)}`;
+    const sticky = affinitySeconds === undefined ? '' : ` -m recent --set --name ${endpoint} --mask 255.255.255.255 --rsource`;
+    lines.push(
+      `${chain} ${comment(`${name} -> ${backend}`)}${chance} -j ${endpoint}`,
+      `${endpoint} -s ${split(backend)[0]}/32 ${comment(name)} -j KUBE-MARK-MASQ`,
+      `${endpoint} -p ${transport} ${comment(name)}${sticky} -m ${transport} -j DNAT --to-destination ${backend}`,
+    );
+  }
+  return lines;
+}
+
+/** The few iptables rules that remain in ipvs mode. Their number does not grow with the Services. */
+export const iptablesBesideIpvs = (): string =>
+  tableText('nat', [...entryRules, 'KUBE-SERVICES -m set --match-set KUBE-CLUSTER-IP dst,dst -j ACCEPT']);
 
 function renderIpvs(rules: readonly NatService[]): string {
   const lines = [
@@ -79,36 +116,71 @@ function renderIpvs(rules: readonly NatService[]): string {
   return `${lines.join('\n')}\n`;
 }
 
-function renderNftables(rules: readonly NatService[]): string {
-  const lines = ['table ip kube-proxy {', '\tmap service-ips {', '\t\ttype ipv4_addr . inet_proto . inet_service : verdict'];
-  for (const rule of rules) {
-    const [ip, port] = split(rule.address);
-    const targetChain = rule.backends.length === 0 ? 'reject-chain' : `service-${hash(rule.name)}-${rule.name.replace(':', '/')}`;
-    lines.push(`\t\telements += { ${ip} . ${rule.transport} . ${port} : goto ${targetChain} }`);
-  }
-  lines.push('\t}');
-  const done = new Set<string>();
-  for (const rule of rules) {
-    if (rule.backends.length === 0 || done.has(rule.name)) continue;
-    done.add(rule.name);
-    const backendMap = rule.backends.map((backend, index) => `${index} : goto endpoint-${backend}`).join(', ');
-    lines.push(
-      `\tchain service-${hash(rule.name)}-${rule.name.replace(':', '/')} {`,
-      `\t\tnumgen random mod ${rule.backends.length} vmap { ${backendMap} }`,
-      '\t}',
-    );
-  }
-  return [...lines, '}', ''].join('\n');
+const nftBlock = (head: string, lines: readonly string[]): string => `\t${head} {\n${lines.map((line) => `\t\t${line}\n`).join('')}\t}\n`;
+
+function nftSet(head: string, type: string, elements: readonly string[]): string {
+  const list = elements.length === 0 ? [] : [`elements = { ${[...new Set(elements)].join(',\n\t\t\t     ')} }`];
+  return nftBlock(head, [`type ${type}`, ...list]);
 }
 
-/** Userspace mode (until 1.25): every service port was redirected to a port of the proxy itself. */
+function nftChain(rule: NatService): string {
+  const [service, port = ''] = rule.name.split(':');
+  const name = `${service}/${rule.transport}/${port}`;
+  return `${isLocalOnly(rule) ? 'local' : 'service'}-${hash(name, 8)}-${name}`;
+}
+
+function renderNftables(rules: readonly NatService[], podAddresses: readonly string[]): string {
+  const verdict = (rule: NatService): string =>
+    `${rule.transport} . ${split(rule.address)[1]} : goto ${rule.backends.length === 0 ? 'reject-chain' : nftChain(rule)}`;
+  const hairpins = rules.flatMap(({ transport, backends }) =>
+    backends
+      .map(split)
+      .filter(([ip]) => podAddresses.includes(ip))
+      .map(([ip, port]) => `${ip} . ${ip} . ${transport} . ${port}`),
+  );
+  const byAddress = rules.filter(({ kind }) => kind !== 'node port').map((rule) => `${split(rule.address)[0]} . ${verdict(rule)}`);
+  const nodePorts = rules.filter(({ kind }) => kind === 'node port');
+  const chains = rules
+    .filter(({ backends }) => backends.length > 0)
+    .map((rule) => {
+      const targets = rule.backends.map((backend, index) => `${index} : ${split(backend).join(' . ')}`);
+      const line = `meta l4proto ${rule.transport} dnat ip to numgen random mod ${targets.length} map { ${targets.join(', ')} }`;
+      return nftBlock(`chain ${nftChain(rule)}`, [line]);
+    });
+  const mark = 'meta mark set meta mark | 0x00004000 comment "masquerade clusterIP traffic from outside cluster"';
+  const blocks = [
+    nftSet('set hairpin-connections', 'ipv4_addr . ipv4_addr . inet_proto . inet_service', hairpins),
+    nftSet('set cluster-ips', 'ipv4_addr', clusterIps(rules)),
+    nftSet(
+      'set nodeport-ips',
+      'ipv4_addr',
+      nodePorts.map(({ address }) => split(address)[0]),
+    ),
+    nftSet('map service-ips', 'ipv4_addr . inet_proto . inet_service : verdict', byAddress),
+    nftSet('map service-nodeports', 'inet_proto . inet_service : verdict', nodePorts.map(verdict)),
+    nftBlock('chain services', [
+      ...(rules[0]?.clusterCidr === undefined ? [] : [`ip daddr @cluster-ips ip saddr != ${rules[0].clusterCidr} ${mark}`]),
+      'ip daddr . meta l4proto . th dport vmap @service-ips',
+      'ip daddr @nodeport-ips meta l4proto . th dport vmap @service-nodeports',
+    ]),
+    nftBlock('chain reject-chain', ['reject']),
+    ...new Set(chains),
+  ];
+  return `table ip kube-proxy {\n${blocks.join('\n')}}\n`;
+}
+
+export const clusterIps = (rules: readonly NatService[]): readonly string[] => [
+  ...new Set(rules.filter(({ kind }) => kind === undefined).map(({ address }) => split(address)[0])),
+];
+
+/** In userspace mode (until 1.25) the only backend of a rule is a port of kube-proxy itself. */
 function renderUserspace(rules: readonly NatService[]): string {
-  const ruleLines = rules
-    .map(
-      (rule) =>
-        `-A KUBE-PORTALS-CONTAINER -d ${rule.address} -p ${rule.transport} -m comment --comment ` +
-        `"${rule.name}" -j REDIRECT (kube-proxy -> ${rule.backends.join(' | ') || 'nobody'}, round robin)`,
-    )
-    .join('\n');
-  return `${ruleLines}\n`;
+  const lines = rules.flatMap((rule) => {
+    const chain = rule.kind === 'node port' ? 'KUBE-NODEPORT' : 'KUBE-PORTALS';
+    return rule.backends.flatMap((proxy) => [
+      `${chain}-CONTAINER ${matchOf(rule, rule.name)} -j REDIRECT --to-ports ${split(proxy)[1]}`,
+      `${chain}-HOST ${matchOf(rule, rule.name)} -j DNAT --to-destination ${proxy}`,
+    ]);
+  });
+  return tableText('nat', lines);
 }

@@ -181,6 +181,7 @@ export class SimMachine implements Machine, RoutedMachine {
       pid: process.pid,
       name: process.name,
       program: process.program.name,
+      argv0: process.options.argv0,
       args: process.options.args ?? [],
       namespace: process.namespace.name,
       state: process.frozen ? 'frozen' : 'running',
@@ -269,6 +270,7 @@ export class SimMachine implements Machine, RoutedMachine {
       addAddress: (namespace, address) => {
         this.find(namespace).addresses.push(address);
       },
+      podAddresses: () => [...this.namespaces.values()].flatMap((each) => (each === this.host ? [] : each.addresses)),
       setRoutes: (owner: string, routes: readonly Route[]) => this.routing.setRoutes(owner, routes),
       routes: () => this.routing.routes(),
       setNat: (owner: string, mode: string, services: readonly NatService[]) => this.routing.setNat(owner, mode, services),

@@ -34,6 +34,7 @@ export class RoutingTable {
   private routesByOwner = new Map<string, readonly ParsedRoute[]>();
   private natByOwner = new Map<string, { readonly mode: string; readonly services: readonly NatService[] }>();
   private natIndex = new Map<string, NatService>();
+  private readonly turns = new WeakMap<NatService, number>();
   /** `client|service` -> backend, for session affinity. */
   private readonly sticky = new Map<string, { readonly backend: string; untilMs: number }>();
 
@@ -81,9 +82,16 @@ export class RoutingTable {
         return kept.backend;
       }
     }
-    const backend = service.backends[random.below(service.backends.length)] as string;
+    const { length } = service.backends;
+    const backend = service.backends[this.mode(service) === 'ipvs' ? this.nextTurn(service) % length : random.below(length)] as string;
     if (seconds !== undefined) this.sticky.set(key, { backend, untilMs: nowMs + seconds * 1000 });
     return backend;
+  }
+  /** IPVS takes the backends in turn, where iptables and nftables draw lots. */
+  private nextTurn(service: NatService): number {
+    const turn = this.turns.get(service) ?? 0;
+    this.turns.set(service, turn + 1);
+    return turn;
   }
   clear(): void {
     this.routesByOwner.clear();

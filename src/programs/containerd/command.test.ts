@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { decideCommand, splitLines } from './command.ts';
 import { parseRuntimeConfig } from './config.ts';
+import { runtimes } from '../../wire/runtimes.ts';
 
 const image = { program: 'nginx', args: ['-g', 'daemon off;'], sizeBytes: 1, digest: 'sha256:1' };
 const exists = (program: string): boolean => ['nginx', 'sh', 'sleep'].includes(program);
@@ -29,9 +30,9 @@ describe('which program a container runs', () => {
 it('splits output into lines', () => expect(splitLines('a', 'b\nc\nd')).toEqual({ lines: ['ab', 'c'], rest: 'd' }));
 
 it('reads its settings', () => {
-  expect(parseRuntimeConfig('version = 3\nruntime_name = "cri-o"\ninstant = true # fake\n')).toMatchObject({
+  expect(parseRuntimeConfig(runtimes['cri-o'], 'version = 3\ninstant = true # fake\n')).toMatchObject({
     runtimeName: 'cri-o',
-    runtimeVersion: '1.36.0',
+    runtimeVersion: '1.36.2',
     instant: true,
     instantProgram: 'pause',
   });

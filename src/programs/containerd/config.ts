@@ -1,6 +1,7 @@
-// Settings of the runtime: /etc/containerd/config.toml, of which only `key = value` lines are read.
+// Settings of the runtime from its configuration file, of which only `key = value` lines are read.
 import type { Host } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
+import type { RuntimeFacts } from '../../wire/runtimes.ts';
 
 export interface RuntimeConfig {
   /** Reported by RuntimeService/Version: containerd, docker (cri-dockerd), cri-o. */
@@ -15,18 +16,15 @@ export interface RuntimeConfig {
   readonly bandwidth: number;
 }
 
-const versions: Readonly<Record<string, string>> = { containerd: '2.2.1', docker: '29.1.3', 'cri-o': '1.36.0' };
-
-export function parseRuntimeConfig(text: string | undefined): RuntimeConfig {
+export function parseRuntimeConfig(runtime: RuntimeFacts, text: string | undefined): RuntimeConfig {
   const values = new Map<string, string>();
   for (const line of (text ?? '').split('\n')) {
     const match = /^\s*([a-z_]+)\s*=\s*"?([^"#]*?)"?\s*(#.*)?$/.exec(line);
     if (match !== null) values.set(match[1] ?? '', match[2] ?? '');
   }
-  const runtimeName = values.get('runtime_name') ?? 'containerd';
   return {
-    runtimeName,
-    runtimeVersion: values.get('runtime_version') ?? versions[runtimeName] ?? '1.0.0',
+    runtimeName: runtime.name,
+    runtimeVersion: values.get('runtime_version') ?? runtime.version,
     instant: values.get('instant') === 'true',
     instantProgram: values.get('instant_program') ?? 'pause',
     sandboxImage: values.get('sandbox_image') ?? 'registry.k8s.io/pause:3.10.1',

@@ -1,7 +1,7 @@
 // containerd: the container runtime of a node. Listens on the CRI socket; keeps sandboxes, containers and images.
 import type { Host, PrivilegedHost, Program } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
-import { type CriMethods, criSocket, type PullImageRequest } from '../../wire/cri.ts';
+import { type CriMethods, type PullImageRequest } from '../../wire/cri.ts';
 import type { HttpRequest, HttpResponse } from '../../wire/http.ts';
 import { serveHttp, type StreamReply } from '../../wire/http-server.ts';
 import { parseImageName } from '../../wire/image-name.ts';
@@ -13,6 +13,8 @@ import { containerStatus, sandboxStatus, rootOf } from './records.ts';
 import { RpcFailure } from './rpc-failure.ts';
 import { Runtime } from './runtime.ts';
 import { attach, containerEvents, exec, execSync, portForward } from './streaming.ts';
+import { installedRuntime } from '../../wire/runtimes.ts';
+import { dockerContainers } from './docker.ts';
 
 type Request<Method extends keyof CriMethods> = CriMethods[Method][0];
 
@@ -20,7 +22,8 @@ export const containerd: Program = {
   name: 'containerd',
   *main(host: Host) {
     const privileged = host as PrivilegedHost;
-    const config = parseRuntimeConfig(host.disk.readText('/etc/containerd/config.toml'));
+    const installed = installedRuntime(host.disk);
+    const config = parseRuntimeConfig(installed, host.disk.readText(installed.configPath));
     const runtime = new Runtime(privileged, config);
     runtime.recover();
     host.usage.memoryBytes = 60 << 20;
@@ -33,7 +36,7 @@ export const containerd: Program = {
     host.trace.expose('sandboxes', () => [...runtime.store.sandboxes.values()].map(sandboxStatus));
     host.trace.expose('images', () => listImages(host.disk));
     const pulls = new PullQueue(privileged, runtime);
-    const listener = host.network.listen(criSocket, { family: 'runtime' });
+    const listener = host.network.listen(installed.socket, { family: 'runtime' });
     yield* serveHttp(host, listener, (request) => answer(runtime, pulls, request));
     return 0;
   },
@@ -101,6 +104,8 @@ function* dispatch(runtime: Runtime, pulls: PullQueue, method: string, body: unk
       return {};
     case 'RuntimeService/ListContainers':
       return { containers: [...runtime.store.containers.values()].map(containerStatus) };
+    case 'Docker/ListContainers':
+      return { containers: dockerContainers(runtime) };
     case 'RuntimeService/ListContainerStats': {
       const running = [...runtime.store.containers.values()].filter((record) => record.state === 'CONTAINER_RUNNING');
       return {

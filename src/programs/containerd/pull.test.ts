@@ -2,10 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import { createWorld } from '../../kernel/create-world.ts';
 import type { Program } from '../../kernel/host.ts';
-import { criSocket } from '../../wire/cri.ts';
 import { HttpClient } from '../../wire/http-client.ts';
 import { registry } from '../registry/main.ts';
 import { containerd } from './main.ts';
+import { runtimes } from '../../wire/runtimes.ts';
 
 function pull(
   image: string,
@@ -18,7 +18,7 @@ function pull(
       yield* host.clock.sleep(100);
       for (const name of [image, ...(options.after === undefined ? [] : [options.after])]) {
         const startedMs = host.clock.nowMs();
-        const response = yield* new HttpClient(host, criSocket).call({
+        const response = yield* new HttpClient(host, runtimes.containerd.socket).call({
           method: 'POST',
           path: '/runtime.v1.ImageService/PullImage',
           body: { image: name, ...(options.auth === undefined ? {} : { auth: options.auth }) },

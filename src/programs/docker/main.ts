@@ -11,6 +11,8 @@ import { digest as hash } from '../../wire/tls-handshake.ts';
 import { registryNameOf } from '../images/catalog.ts';
 import type { ImageContent } from '../images/image-content.ts';
 import { applyInstruction, type Build, finishBuild, parseDockerfile } from './dockerfile.ts';
+import { installedRuntime } from '../../wire/runtimes.ts';
+import { dockerOnNode } from './on-node.ts';
 
 const imageFolder = '/var/lib/docker/images';
 const configPath = '/root/.docker/config.json';
@@ -165,8 +167,10 @@ function listImages({ disk, output }: Host): void {
 export const docker: Program = {
   name: 'docker',
   *main(host, [command = '', ...args]) {
-    // Nodes have a runtime of their own, and no docker.
-    if (host.disk.exists('/etc/containerd/config.toml')) {
+    const runtime = installedRuntime(host.disk);
+    if (runtime.name === 'docker') return yield* dockerOnNode(host, command, args);
+    // Nodes with another runtime have no docker.
+    if (host.disk.exists(runtime.configPath)) {
       host.output.error('docker: command not found\n');
       return 127;
     }

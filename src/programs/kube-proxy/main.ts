@@ -18,6 +18,8 @@ import { computeHealthPorts, HealthPorts } from './health-ports.ts';
 import { answerMetrics } from './metrics.ts';
 import { renderRules } from '../../wire/service-rules.ts';
 import { changedNames, computeRules, serviceNameLabel } from './rules.ts';
+import { UserspaceProxy } from './userspace.ts';
+import { createEventRecorder } from '../../client/event-recorder.ts';
 
 export const kubeProxy: Program = {
   name: 'kube-proxy',
@@ -36,13 +38,12 @@ export const kubeProxy: Program = {
     host.usage.memoryBytes = 30 << 20;
     host.trace.emit<KubeProxyEvent>({ type: 'kube-proxy.started', node: config.nodeName, mode: config.mode });
     klog(host, 'I', 'server.go:682', 'Version info', { version: imageVersion(host) });
-    if (config.mode === 'ipvs')
-      klog(
-        host,
-        'W',
-        'server_linux.go:152',
-        "The ipvs proxier is now deprecated and may be removed in a future release. Please use 'nftables' instead.",
-      );
+    if (config.mode === 'ipvs') {
+      const warning = "The ipvs proxier is now deprecated and may be removed in a future release. Please use 'nftables' instead.";
+      const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: config.nodeName, uid: config.nodeName } };
+      klog(host, 'W', 'server_linux.go:152', warning);
+      createEventRecorder(host, client, { component: 'kube-proxy' }).event(node, 'Warning', 'IPVSDeprecation', warning);
+    }
     klog(host, 'I', 'server_linux.go:132', `Using ${config.mode} Proxier`);
     klog(host, 'I', 'config.go:200', 'Starting service config controller');
     klog(host, 'I', 'config.go:106', 'Starting endpoint slice config controller');
@@ -73,7 +74,12 @@ export const kubeProxy: Program = {
       else note();
     });
     let syncedWallMs = host.clock.wallMs();
-    host.trace.expose('rules', () => ({ mode: config.mode, text: renderRules(config.mode, rules), services: rules }));
+    const programmed = () => os.nat().find(({ owner }) => owner === 'kube-proxy')?.services ?? [];
+    host.trace.expose('rules', () => ({
+      mode: config.mode,
+      text: renderRules(config.mode, programmed(), os.podAddresses()),
+      services: rules,
+    }));
     host.tasks.spawn(
       'healthz',
       serveHealth(host, () => syncedWallMs),
@@ -88,6 +94,7 @@ export const kubeProxy: Program = {
     yield* waitForSync(services, slices);
     klog(host, 'I', 'shared_informer.go:356', 'Caches are synced', { controller: 'service config' });
     klog(host, 'I', 'shared_informer.go:356', 'Caches are synced', { controller: 'endpoint slice config' });
+    const userspace = config.mode === 'userspace' ? new UserspaceProxy(host) : undefined;
     const healthPorts = new HealthPorts(host);
     const slicesOf = (namespace: string, name: string) => slices.byIndex('service', `${namespace}/${name}`);
     let lastMs = -Infinity;
@@ -99,11 +106,12 @@ export const kubeProxy: Program = {
         slicesOf,
         nodeName: config.nodeName,
         nodeAddresses: os.addresses,
+        clusterCidr: config.clusterCidr,
       });
       const changed = changedNames(rules, next);
       if (changed.length > 0 || lastMs === -Infinity) {
         rules = next;
-        os.setNat('kube-proxy', config.mode, next);
+        os.setNat('kube-proxy', config.mode, userspace?.update(next) ?? next);
         host.trace.emit<KubeProxyEvent>({
           type: 'kube-proxy.rules',
           node: config.nodeName,

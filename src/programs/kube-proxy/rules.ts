@@ -17,6 +17,7 @@ export interface RuleInputs {
   readonly slicesOf: (namespace: string, name: string) => readonly EndpointSlice[];
   readonly nodeName: string;
   readonly nodeAddresses: readonly string[];
+  readonly clusterCidr?: string;
 }
 
 export const serviceNameLabel = 'kubernetes.io/service-name';
@@ -37,7 +38,7 @@ export function computeRules(inputs: RuleInputs): readonly NatService[] {
       const name = `${namespace}/${service.metadata.name}${port.name === undefined || port.name === '' ? '' : `:${port.name}`}`;
       const internal = chooseBackends(all, spec.internalTrafficPolicy === 'Local');
       for (const ip of spec.clusterIPs ?? [spec.clusterIP])
-        rules.push({ address: `${ip}:${port.port}`, transport, name, backends: internal, ...affinity });
+        rules.push({ address: `${ip}:${port.port}`, transport, name, backends: internal, clusterCidr: inputs.clusterCidr, ...affinity });
       const isLocalOnly = spec.externalTrafficPolicy === 'Local';
       const external = chooseBackends(all, isLocalOnly);
       // With policy Cluster the client's address is lost: the packet may have to come back through this node.
@@ -46,11 +47,21 @@ export function computeRules(inputs: RuleInputs): readonly NatService[] {
         ...(spec.externalIPs ?? []),
         ...(service.status?.loadBalancer?.ingress ?? []).map((each) => each.ip ?? '').filter((ip) => ip !== ''),
       ];
-      for (const ip of outside)
-        rules.push({ address: `${ip}:${port.port}`, transport, name, backends: external, ...affinity, ...masquerade });
+      for (const ip of outside) {
+        const kind = spec.externalIPs?.includes(ip) ? 'external IP' : 'loadbalancer IP';
+        rules.push({ address: `${ip}:${port.port}`, kind, transport, name, backends: external, ...affinity, ...masquerade });
+      }
       if (port.nodePort === undefined || port.nodePort === 0) continue;
       for (const ip of inputs.nodeAddresses)
-        rules.push({ address: `${ip}:${port.nodePort}`, transport, name, backends: external, ...affinity, ...masquerade });
+        rules.push({
+          address: `${ip}:${port.nodePort}`,
+          kind: 'node port',
+          transport,
+          name,
+          backends: external,
+          ...affinity,
+          ...masquerade,
+        });
     }
   }
   return rules;

@@ -1,6 +1,7 @@
 // Checks before anything is changed. All failures are reported together, by the names that --ignore-preflight-errors takes.
 import { NetworkError } from '../../kernel/network/network-error.ts';
 import { Failure, type Context } from './context.ts';
+import { endpointOf, installedRuntime } from '../../wire/runtimes.ts';
 
 export interface Check {
   readonly name: string;
@@ -42,7 +43,7 @@ export const runtimeRuns: Check = {
   problem: (context) =>
     context.host.os.processes().some((each) => each.program === 'containerd' && each.state === 'running')
       ? undefined
-      : 'container runtime is not running: validate CRI v1 runtime API for endpoint "unix:///run/containerd/containerd.sock"',
+      : `container runtime is not running: validate CRI v1 runtime API for endpoint "${endpointOf(installedRuntime(context.host.disk))}"`,
 };
 
 export const twoCores: Check = {

@@ -4,6 +4,7 @@ import { parseYaml } from '../../api/yaml/parse-yaml.ts';
 import type { PrivilegedHost } from '../../kernel/host.ts';
 import { parseDurationMs, parseFlags } from '../../client/flags.ts';
 import { packageVersion, imageVersion } from '../images/releases.ts';
+import { runtimes } from '../../wire/runtimes.ts';
 
 export interface KubeletConfig {
   readonly nodeName: string;
@@ -12,6 +13,8 @@ export interface KubeletConfig {
   readonly bootstrapKubeconfig: string | undefined;
   readonly rotateCertificates: boolean;
   readonly staticPodPath: string;
+  /** `unix:/path` */
+  readonly criSocket: string;
   readonly nodeIPs: readonly string[];
   readonly nodeLabels: Readonly<Record<string, string>>;
   readonly registerWithTaints: readonly Taint[];
@@ -38,6 +41,7 @@ export interface KubeletConfig {
 
 interface FileConfig {
   readonly staticPodPath?: string;
+  readonly containerRuntimeEndpoint?: string;
   readonly clusterDNS?: readonly string[];
   readonly clusterDomain?: string;
   readonly maxPods?: number;
@@ -103,6 +107,7 @@ export function readConfig(
     bootstrapKubeconfig: flags.get('bootstrap-kubeconfig'),
     rotateCertificates: file.rotateCertificates ?? false,
     staticPodPath: file.staticPodPath ?? flags.get('pod-manifest-path') ?? '/etc/kubernetes/manifests',
+    criSocket: (flags.get('container-runtime-endpoint') ?? file.containerRuntimeEndpoint ?? runtimes.containerd.socket).replace('://', ':'),
     nodeIPs: ips.length > 0 ? ips : host.os.addresses.slice(0, 1),
     nodeLabels: labels,
     registerWithTaints: taints.length > 0 ? taints : (file.registerWithTaints ?? []),

@@ -46,7 +46,7 @@ export class Kubelet {
     readonly requests: Counter,
   ) {
     this.startedMs = host.clock.nowMs();
-    this.runtime = new RuntimeClient(host);
+    this.runtime = new RuntimeClient(host, config.criSocket);
     this.images = new Images(this);
     this.statuses = new StatusManager(host, client);
     this.objects = client === undefined ? undefined : new ObjectCache(host, client, (uids) => this.#wakeLater(uids));

@@ -2,7 +2,7 @@
 import type { PrivilegedHost } from '../../kernel/host.ts';
 import { NetworkError } from '../../kernel/network/network-error.ts';
 import type { Task } from '../../kernel/task.ts';
-import { type ContainerEvent, type ContainerStatus, type CriMethods, criSocket, type PodSandboxStatus } from '../../wire/cri.ts';
+import { type ContainerEvent, type ContainerStatus, type CriMethods, type PodSandboxStatus } from '../../wire/cri.ts';
 import type { RpcError } from '../../wire/etcd-rpc.ts';
 import { HttpClient, type HttpStream } from '../../wire/http-client.ts';
 import { applyEvent, noRuntime, type PodRuntime, podUidLabel, sortContainers, sortSandboxes } from './pod-runtime.ts';
@@ -31,7 +31,7 @@ export class RuntimeClient {
   #onChange: (podUid: string, event: ContainerEvent | undefined) => void = () => {};
   #isListed = false;
 
-  constructor(host: PrivilegedHost) {
+  constructor(host: PrivilegedHost, criSocket: string) {
     this.#host = host;
     this.#http = new HttpClient(host, criSocket, { family: 'runtime' });
   }

@@ -1,9 +1,10 @@
 // Korean and English are equals. Both are in the first chunk, so the first paint waits for no further request.
-import i18next from 'i18next';
+import i18next, { type PostProcessorModule } from 'i18next';
 import { initReactI18next } from 'react-i18next';
 import { actionTexts } from '../../actions/actions.ts';
 import { addFormats } from './particles.ts';
 import { settingsStore, type Language } from '../store/settings.ts';
+import { runStore } from '../store/run-store.ts';
 
 /** Each file `<language>/<namespace>.json` is one namespace. */
 const files = import.meta.glob<Record<string, unknown>>('./*/*.json', { eager: true, import: 'default' });
@@ -14,12 +15,26 @@ function textsOf(language: Language) {
   return { ...namespaces, hops: { ...namespaces['hops'], ...actionTexts(language) } };
 }
 
+const runtimeTitles = { containerd: 'containerd', 'cri-o': 'CRI-O', docker: 'Docker' };
+
+/** Texts call the container runtime containerd. This puts in the run's own. In Korean all three names take the same particles. */
+const nameRuntime: PostProcessorModule = {
+  type: 'postProcessor',
+  name: 'runtime',
+  process(text, key) {
+    const runtime = runStore.getState().run?.runtime;
+    return runtime === undefined || String(key).startsWith('software.') ? text : text.replaceAll('containerd', runtimeTitles[runtime]);
+  },
+};
+
 export async function startTexts(): Promise<void> {
-  await i18next.use(initReactI18next).init({
+  i18next.use(initReactI18next).use(nameRuntime);
+  await i18next.init({
     lng: settingsStore.getState().language,
     resources: { en: textsOf('en'), ko: textsOf('ko') },
     defaultNS: 'ui',
     fallbackLng: false,
+    postProcess: 'runtime',
     returnNull: false,
     interpolation: { escapeValue: false },
     react: { useSuspense: false },

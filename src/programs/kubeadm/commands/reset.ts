@@ -3,7 +3,7 @@ import type { ExitCode } from '../../../kernel/host.ts';
 import { isApiError } from '../../../client/api-error.ts';
 import { NetworkError } from '../../../kernel/network/network-error.ts';
 import type { Task } from '../../../kernel/task.ts';
-import { criSocket, type PodSandboxStatus } from '../../../wire/cri.ts';
+import { type PodSandboxStatus } from '../../../wire/cri.ts';
 import { HttpClient } from '../../../wire/http-client.ts';
 import { kubeconfigSpecs, kubernetesFolder, pkiFolder } from '../certificates.ts';
 import { Failure, type Context } from '../context.ts';
@@ -11,6 +11,7 @@ import { EtcdMembers } from '../etcd-members.ts';
 import { bootstrapKubeconfigPath, kubeletKubeconfigPath } from '../kubelet-service.ts';
 import { manifestFolder, manifestPath } from '../manifests.ts';
 import { etcdEndpoints } from './join.ts';
+import { installedRuntime } from '../../../wire/runtimes.ts';
 
 export function* reset(context: Context): Task<ExitCode> {
   context.warn("[reset] WARNING: Changes made to this host by 'kubeadm init' or 'kubeadm join' will be reverted.");
@@ -71,7 +72,7 @@ function* leaveEtcd(context: Context): Task<void> {
 }
 
 function* removeContainers(context: Context): Task<void> {
-  const runtime = new HttpClient(context.host, criSocket, { family: 'runtime' });
+  const runtime = new HttpClient(context.host, installedRuntime(context.host.disk).criSocket, { family: 'runtime' });
   function* call<T>(method: string, body: object): Task<T> {
     const response = yield* runtime.call({ method: 'POST', path: `/runtime.v1.RuntimeService/${method}`, body }, { note: method });
     if (response.status >= 400)

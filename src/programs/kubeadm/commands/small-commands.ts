@@ -2,7 +2,6 @@
 import { issueCertificate } from '../../../wire/tls-handshake.ts';
 import type { ExitCode } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
-import { criSocket } from '../../../wire/cri.ts';
 import { HttpClient } from '../../../wire/http-client.ts';
 import { pauseImage } from '../../images/catalog.ts';
 import { releaseOf } from '../../images/releases.ts';
@@ -12,6 +11,7 @@ import { fetchPlan, readPlan } from '../cluster-plan-source.ts';
 import { Failure, type Context } from '../context.ts';
 import { kubeconfigFile } from '../kubeconfig-file.ts';
 import { loadSigner } from '../signer.ts';
+import { installedRuntime } from '../../../wire/runtimes.ts';
 
 export function* version(context: Context): Task<ExitCode> {
   const kubernetesVersion = context.version;
@@ -48,7 +48,7 @@ export function* imagesPull(context: Context): Task<ExitCode> {
 }
 
 export function* pullImages(context: Context, version: string, onPulled: (image: string) => void): Task<void> {
-  const runtime = new HttpClient(context.host, criSocket, { family: 'runtime' });
+  const runtime = new HttpClient(context.host, installedRuntime(context.host.disk).criSocket, { family: 'runtime' });
   for (const image of images(version)) {
     const response = yield* runtime.call(
       { method: 'POST', path: '/runtime.v1.ImageService/PullImage', body: { image } },

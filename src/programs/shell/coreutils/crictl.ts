@@ -3,14 +3,12 @@
 import type { Host } from '../../../kernel/host.ts';
 import { NetworkError } from '../../../kernel/network/network-error.ts';
 import type { Task } from '../../../kernel/task.ts';
-import { type ContainerStatus, type CriMethods, criSocket, logText, type LogRecord } from '../../../wire/cri.ts';
+import type { ContainerStatus } from '../../../wire/cri.ts';
 import { HttpClient } from '../../../wire/http-client.ts';
 import { osOf } from '../shell.ts';
 import { applet, getopt, type Options } from './applet.ts';
-
-class RuntimeError extends Error {}
-
-type CallRuntime = <Method extends keyof CriMethods>(method: Method, request: CriMethods[Method][0]) => Task<CriMethods[Method][1]>;
+import { installedRuntime } from '../../../wire/runtimes.ts';
+import { age, type CallRuntime, runtimeCaller, newestFirst, printLog, RuntimeError, size, table } from '../../../client/runtime-cli.ts';
 
 /** `--name web` as `--name=web`. */
 function joinValues(args: readonly string[]): readonly string[] {
@@ -24,6 +22,7 @@ function joinValues(args: readonly string[]): readonly string[] {
 const shortId = (id: string): string => id.replace(/^sha256:/, '').slice(0, 13);
 
 export const crictl = applet('crictl', function* (host, args) {
+  const { criSocket } = installedRuntime(host.disk);
   if (osOf(host) === undefined) {
     host.output.error(`FATA[0000] validate service connection: ${criSocket}: no such file or directory\n`);
     return 1;
@@ -31,14 +30,7 @@ export const crictl = applet('crictl', function* (host, args) {
   const { operands, ...options } = getopt(joinValues(args), 'o:n:p:r:t:');
   const [verb = '', ...rest] = operands;
   const http = new HttpClient(host, criSocket, { family: 'runtime' });
-  const ask: CallRuntime = function* (method, request) {
-    const answer = yield* http.call({ method: 'POST', path: `/runtime.v1.${method}`, body: request }, { note: method, timeoutMs: 10_000 });
-    if (answer.status >= 400) {
-      const { code, message } = answer.body as { readonly code: string; readonly message: string };
-      throw new RuntimeError(`rpc error: code = ${code} desc = ${message}`);
-    }
-    return answer.body as never;
-  };
+  const ask = runtimeCaller(http);
   try {
     return yield* run(host, ask, verb, rest, { operands, ...options });
   } catch (error) {
@@ -61,6 +53,11 @@ function* run(host: Host, ask: CallRuntime, verb: string, ids: readonly string[]
     case 'images':
     case 'image':
       return yield* listImages(host, ask, options);
+    case 'version': {
+      const { runtimeName, runtimeVersion } = yield* ask('RuntimeService/Version', {});
+      host.output.write(`Version:  0.1.0\nRuntimeName:  ${runtimeName}\nRuntimeVersion:  ${runtimeVersion}\nRuntimeApiVersion:  v1\n`);
+      return 0;
+    }
     case 'logs':
       return yield* showLogs(host, ask, ids[0] ?? '', options);
     case 'stop':
@@ -71,32 +68,12 @@ function* run(host: Host, ask: CallRuntime, verb: string, ids: readonly string[]
       }
       return 0;
     default:
-      host.output.error('crictl knows here: ps [-a] [-q] [--name NAME], pods, images, logs [-f] [--tail=N] CONTAINER, stop CONTAINER\n');
+      host.output.error(
+        'crictl knows here: ps [-a] [-q] [--name NAME], pods, images, version, logs [-f] [--tail=N] CONTAINER, stop CONTAINER\n',
+      );
       return 1;
   }
 }
-
-/** Columns of at least 20 characters, with 3 between them. */
-function table(host: Host, rows: readonly (readonly string[])[]): void {
-  const widths = (rows[0] ?? []).map((_, column) => Math.max(20, ...rows.map((row) => (row[column] ?? '').length + 3)));
-  for (const row of rows)
-    host.output.write(`${row.map((cell, column) => (column === row.length - 1 ? cell : cell.padEnd(widths[column] ?? 0))).join('')}\n`);
-}
-
-function age(host: Host, sinceMs: number): string {
-  const seconds = Math.floor((host.clock.wallMs() - sinceMs) / 1000);
-  const minutes = Math.floor(seconds / 60);
-  const hours = Math.round(minutes / 60);
-  if (seconds < 1) return 'Less than a second ago';
-  if (seconds === 1) return '1 second ago';
-  if (seconds < 60) return `${seconds} seconds ago`;
-  if (minutes === 1) return 'About a minute ago';
-  if (minutes < 60) return `${minutes} minutes ago`;
-  if (hours === 1) return 'About an hour ago';
-  return hours < 48 ? `${hours} hours ago` : `${Math.floor(hours / 24)} days ago`;
-}
-
-const newestFirst = (a: { readonly createdAtMs: number }, b: { readonly createdAtMs: number }): number => b.createdAtMs - a.createdAtMs;
 
 function* listContainers(host: Host, ask: CallRuntime, { flags, values }: Options): Task<number> {
   const { containers } = yield* ask('RuntimeService/ListContainers', {});
@@ -162,15 +139,6 @@ function* listImages(host: Host, ask: CallRuntime, { flags }: Options): Task<num
   return 0;
 }
 
-/** Three significant digits, in powers of a thousand. */
-function size(bytes: number): string {
-  const units = ['B', 'kB', 'MB', 'GB'];
-  let value = bytes;
-  let unit = 0;
-  for (; value >= 1000 && unit < units.length - 1; unit++) value /= 1000;
-  return `${Number(value.toPrecision(3))}${units[unit] ?? ''}`;
-}
-
 function* findContainer(ask: CallRuntime, id: string): Task<ContainerStatus> {
   const { containers } = yield* ask('RuntimeService/ListContainers', {});
   const found = containers.filter((each) => id !== '' && each.id.startsWith(id));
@@ -180,13 +148,5 @@ function* findContainer(ask: CallRuntime, id: string): Task<ContainerStatus> {
 
 function* showLogs(host: Host, ask: CallRuntime, id: string, { flags, values }: Options): Task<number> {
   const { logPath } = yield* findContainer(ask, id);
-  const tail = Number(values.get('tail') ?? Infinity);
-  let shown = Math.max(0, host.disk.readLog(logPath).length - tail);
-  for (;;) {
-    const records = host.disk.readLog(logPath) as readonly LogRecord[];
-    for (const record of records.slice(shown)) host.output[record.stream === 'stdout' ? 'write' : 'error'](logText(record));
-    shown = records.length;
-    if (!flags.has('f') && !flags.has('follow')) return 0;
-    yield* host.clock.sleep(200);
-  }
+  return yield* printLog(host, logPath, Number(values.get('tail') ?? Infinity), flags.has('f') || flags.has('follow'));
 }

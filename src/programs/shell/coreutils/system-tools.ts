@@ -130,7 +130,7 @@ const ps = simple('ps', (host) => {
     const argumentText = each.args.length > 0 ? ` ${each.args.join(' ')}` : '';
     host.output.write(
       `${String(each.pid).padStart(7)} ${String(each.parentPid).padStart(7)} ${stateLetter}     ` +
-        `${seconds(used).padStart(7)} ${each.program.replace(/^images\//, '')}${argumentText}\n`,
+        `${seconds(used).padStart(7)} ${each.argv0 ?? each.program.replace(/^images\//, '')}${argumentText}\n`,
     );
   }
   return 0;

@@ -1,0 +1,36 @@
+// A layer 4 relay: passes the messages of each accepted connection to another address, and the answers back.
+import type { Connection, DialOptions, Host, Listener } from '../kernel/host.ts';
+import { NetworkError } from '../kernel/network/network-error.ts';
+import type { Task } from '../kernel/task.ts';
+
+/** Runs until the listener closes. `targets` gives the addresses to try for a client, in order. If none answers, the client is closed. */
+export function* relay(
+  host: Host,
+  listener: Listener,
+  targets: (client: Connection) => readonly string[],
+  options: DialOptions,
+): Task<void> {
+  for (;;) {
+    const client = yield* listener.accept();
+    if (client === undefined) return;
+    host.tasks.spawn('relay', join(host, client, targets(client), options));
+  }
+}
+
+function* join(host: Host, client: Connection, targets: readonly string[], options: DialOptions): Task<void> {
+  for (const target of targets) {
+    try {
+      const server = yield* host.network.dial(target, options);
+      host.tasks.spawn('relay back', copy(server, client));
+      return yield* copy(client, server);
+    } catch (error) {
+      if (!(error instanceof NetworkError)) throw error;
+    }
+  }
+  client.close();
+}
+
+function* copy(from: Connection, to: Connection): Task<void> {
+  for (let message = yield* from.receive(); message !== undefined; message = yield* from.receive()) to.send(message);
+  to.close();
+}
