@@ -1,6 +1,7 @@
 // Accepts requests only for local hosts and from local origins, so that other sites cannot reach the cluster through the user's browser,
 // directly or by DNS rebinding.
 import type { IncomingMessage } from 'node:http';
+import { TLSSocket } from 'node:tls';
 import type { ExternalRequestHead } from '../protocol.ts';
 
 /** Returns the request head to forward to the cluster, or the reason to reject it. */
@@ -34,9 +35,11 @@ export class AccessRules {
     const { origin } = incoming.headers;
     if (origin === undefined) return undefined;
     try {
-      const { host: from, port } = new URL(origin);
+      const { host: from, hostname, port } = new URL(origin);
       // Another port is another origin. Non-browser clients (Go's WebSockets) send `http://localhost`, whose port only root can serve.
       if (from.toLowerCase() === given.toLowerCase() || (port === '' && isLoopback(from))) return undefined;
+      // `kubectl proxy` forwards the origin of the page that it serves, and presents the user's client certificate.
+      if (isLoopback(hostname) && incoming.socket instanceof TLSSocket && incoming.socket.authorized) return undefined;
     } catch {
       // Not a URL: foreign.
     }

@@ -16,8 +16,8 @@ export class FramedSocket {
     return this.socket.protocol;
   }
 
-  send(data: Uint8Array): void {
-    this.queue(() => this.socket.send(data, { binary: true }, () => this.next()));
+  send(data: Uint8Array | string): void {
+    this.queue(() => this.socket.send(data, { binary: typeof data !== 'string' }, () => this.next()));
   }
 
   /** Closes after the queued messages are sent. */

@@ -14,6 +14,7 @@ import { guardUpgrades, type TakeUpgrade } from './guard.ts';
 import { isOn, isTrue, RemoteCommand, type Channels } from './remote-command.ts';
 import { headOf } from './request-head.ts';
 import { SpdySession, type SpdyStream } from './spdy.ts';
+import { frameBytes } from './write-answer.ts';
 
 /** The last entry is protocol v1, which reports only failures. */
 const commandProtocols = ['v5.channel.k8s.io', 'v4.channel.k8s.io', 'channel.k8s.io'];
@@ -31,6 +32,10 @@ const closeChannel = 255;
 const commandPath = /^\/api\/v1\/namespaces\/[^/]+\/pods\/[^/]+\/(exec|attach)$/;
 const logPath = /^\/api\/v1\/namespaces\/[^/]+\/pods\/[^/]+\/log$/;
 const portPath = /^\/api\/v1\/namespaces\/[^/]+\/pods\/[^/]+\/portforward$/;
+
+/** A log travels in binary messages (binary.k8s.io), a watch in text messages. */
+const logMessage = (data: unknown) => Buffer.from(typeof data === 'string' ? data : JSON.stringify(data));
+const watchMessage = (event: unknown) => Buffer.from(frameBytes(event, true)).toString();
 
 /** `elsewhere` takes upgrades that are not for the cluster. */
 export function attachStreams(
@@ -94,7 +99,8 @@ class StreamProxy {
   take(upgrade: Upgrade, head: ExternalRequestHead): void {
     const command = commandPath.test(head.path);
     if (logPath.test(head.path) && upgrade.to === 'websocket' && upgrade.choose(logProtocols) !== undefined)
-      return this.logBySocket(upgrade, head);
+      return this.responseBySocket(upgrade, head, logMessage);
+    if (upgrade.to === 'websocket' && isOn(head.query, 'watch')) return this.responseBySocket(upgrade, head, watchMessage);
     if (!command && !portPath.test(head.path))
       return reject(upgrade.socket, 400, 'unable to upgrade: only exec, attach and portforward are streams', 'text/plain');
     if (upgrade.to === 'websocket') {
@@ -163,10 +169,10 @@ class StreamProxy {
     };
   }
 
-  /** binary.k8s.io: the log as it is, in messages of bytes. */
-  private logBySocket(upgrade: Upgrade, head: ExternalRequestHead): void {
+  /** Sends each part of a streamed response as one message. */
+  private responseBySocket(upgrade: Upgrade, head: ExternalRequestHead, encode: (data: unknown) => Buffer | string): void {
     let out: FramedSocket | undefined;
-    const send = (data: unknown): void => out?.send(Buffer.from(typeof data === 'string' ? data : JSON.stringify(data)));
+    const send = (data: unknown): void => out?.send(encode(data));
     const request = this.requests.begin(head, {
       respond: ({ status, body, streaming }) => {
         if (status !== 200)

@@ -74,7 +74,7 @@ export function bytesOf(body: unknown, indented = false): Uint8Array {
   return Buffer.from(indented ? JSON.stringify(body, null, 2) : JSON.stringify(body) + '\n', 'utf8');
 }
 
-function frameBytes(frame: unknown, isJson: boolean): Uint8Array {
+export function frameBytes(frame: unknown, isJson: boolean): Uint8Array {
   if (frame instanceof Uint8Array) return frame;
   if (typeof frame === 'string') return isJson ? Buffer.from(frame, 'utf8') : bytesOfText(frame);
   // Strip the trace cause from watch events.
