@@ -29,7 +29,7 @@ import {
   proxyConf,
   proxyKubeconfigPath,
 } from './machine-files.ts';
-import { createTopology, shapedTopology, type ClusterShape, type PresetName, type PresetOptions } from './presets/presets.ts';
+import { createTopology, type ClusterShape, type PresetName, type PresetOptions } from './presets/presets.ts';
 import { programs } from './programs.ts';
 import { etcdMachinesOf, controlPlaneMachines, nodesOf, type MachinePlan, type Topology } from './topology.ts';
 import { createCloudApi } from '../programs/cloud/cloud-api.ts';
@@ -67,7 +67,7 @@ export type FindTool = (name: string) => Program | undefined;
 
 /** Like `createCluster`, for callers that load tools.ts separately. */
 export function assembleCluster(what: PresetName | ClusterShape, options: ClusterOptions, findTool: FindTool): Cluster {
-  const base = typeof what === 'string' ? createTopology(what, options) : shapedTopology('shape', what);
+  const base = createTopology(what, options);
   const topology: Topology = {
     ...base,
     ...(options.runtime === undefined ? {} : { runtime: options.runtime }),

@@ -4,7 +4,7 @@ import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 import * as v from 'valibot';
 import { decodeBase64Bytes, encodeBase64Bytes } from '../api/meta/base64.ts';
 import { definedFields } from '../api/meta/defined-fields.ts';
-import { createTopology, shapedTopology, type ClusterShape } from '../cluster/presets/presets.ts';
+import { createTopology, type ClusterShape } from '../cluster/presets/presets.ts';
 import { presetNames, protocolVersion, type Run, proxyModes, runtimeNames } from './protocol.ts';
 import { cleanInput, inputSchema } from './recorded-input.ts';
 
@@ -49,10 +49,16 @@ const dayMs = 86_400_000;
 const maxNodes = 200;
 
 const smallCount = (from: number) => v.pipe(v.number(), v.integer(), v.minValue(from), v.maxValue(9));
+const workerSchema = v.strictObject({
+  name: v.pipe(v.string(), v.regex(/^[a-z0-9][a-z0-9.-]{0,252}$/)),
+  cores: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(4096)),
+  memoryBytes: v.pipe(v.number(), v.safeInteger(), v.minValue(1)),
+});
 const shapeSchema = v.strictObject({
   masters: smallCount(1),
   etcdMachines: v.optional(smallCount(0)),
   workers: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(200)),
+  workerPlans: v.optional(v.pipe(v.array(workerSchema), v.maxLength(200))),
   zones: v.optional(smallCount(1)),
   zoneLatencyMs: v.optional(v.pipe(v.number(), v.minValue(0), v.maxValue(10_000))),
   hardWay: v.optional(v.boolean()),
@@ -145,8 +151,10 @@ function findImpossible({ run, momentMs = 0 }: LinkedRun): LinkProblem | undefin
       message: `this link asks for ${nodes} nodes; a page shows at most ${maxNodes}`,
       params: { nodes, most: maxNodes },
     };
-  const topology = run.shape === undefined ? createTopology(run.preset, run) : shapedTopology('shape', run.shape);
+  const topology = createTopology(run.shape ?? run.preset, run);
   const machines = new Set(topology.machines.map((machine) => machine.name));
+  if (machines.size < topology.machines.length)
+    return { key: 'link.not-a-run', message: 'this link gives two machines the same name', params: { part: 'run.shape.workerPlans' } };
   for (const { command } of run.inputs)
     if ('machine' in command && !machines.has(command.machine))
       return {

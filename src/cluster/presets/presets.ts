@@ -41,6 +41,8 @@ export interface ClusterShape {
   /** Machines with an etcd member each; 0: every master has one (stacked). */
   readonly etcdMachines?: number;
   readonly workers: number;
+  /** Names and sizes of the first workers, for the copy of a real cluster. */
+  readonly workerPlans?: readonly Pick<MachinePlan, 'name' | 'cores' | 'memoryBytes'>[];
   /** Masters, etcd machines and workers are spread over so many zones, in turn. Default 1. */
   readonly zones?: number;
   /** One way, between zones. Default 2. */
@@ -96,7 +98,8 @@ export function shapedTopology(preset: string, shape: ClusterShape): Topology {
   );
   const members = Array.from({ length: etcdMachines }, (_, slot) => machine('etcd', slot, `e${slot + 1}-k8s`, `192.168.1.${21 + slot}`));
   const balancer = masters === 1 ? [] : [machine('load-balancer', 0, 'load-balancer', '192.168.1.9')];
-  const behind = [...control, ...members, ...workers(shape.workers, (n) => `w${n}-k8s`, 4, 8)].map(zoned);
+  const nodes = workers(shape.workers, (n) => `w${n}-k8s`, 4, 8).map((plan) => ({ ...plan, ...shape.workerPlans?.[plan.slot] }));
+  const behind = [...control, ...members, ...nodes].map(zoned);
   const isLarge = shape.workers > maxMeshNodes;
   const router = machine('traffic', 1, 'router', '192.168.1.1');
   const front = balancer[0] ?? (control[0] as MachinePlan);
@@ -123,8 +126,8 @@ const shapes: Readonly<Partial<Record<PresetName, ClusterShape>>> = {
   bare: { masters: 3, workers: 3 },
 };
 
-export function createTopology(preset: PresetName, options: PresetOptions = {}): Topology {
-  const topology = plainTopology(preset, options);
+export function createTopology(what: PresetName | ClusterShape, options: PresetOptions = {}): Topology {
+  const topology = typeof what === 'string' ? plainTopology(what, options) : shapedTopology('shape', what);
   return options.equipped === true && topology.addons ? { ...topology, equipped: true } : topology;
 }
 
