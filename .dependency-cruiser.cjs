@@ -1,5 +1,5 @@
 // The import table of the house (see src/README.md), kept by a tool.
-const rooms = ['kernel', 'actions', 'raft', 'api', 'wire', 'client', 'programs', 'cluster', 'scene', 'session', 'lesson', 'ui'];
+const rooms = ['kernel', 'actions', 'raft', 'api', 'wire', 'client', 'programs', 'cluster', 'scene', 'session', 'lesson', 'attach', 'ui'];
 
 /** A room may import only these rooms (and itself). Tests and testing/ folders are free. */
 function mayImport(room, allowed, extra = {}) {
@@ -38,7 +38,14 @@ module.exports = {
       fromNot: ['^src/session/(bridge|cli)/'],
     }),
     mayImport('lesson', ['api', 'scene'], { toNot: ['^src/session/protocol\\.ts$', kernelTypes] }),
-    mayImport('ui', ['actions', 'api', 'scene', 'lesson'], {
+    mayImport('attach', ['api', 'scene'], { toNot: ['^src/session/(protocol|told-story|opening)\\.ts$'] }),
+    {
+      name: 'only-the-dialog-changes-a-real-cluster',
+      severity: 'error',
+      from: { pathNot: ['^src/ui/attach/ChangeDialog\\.tsx$', '\\.test\\.ts$'] },
+      to: { path: '^src/attach/write\\.ts$' },
+    },
+    mayImport('ui', ['actions', 'api', 'scene', 'lesson', 'attach'], {
       toNot: ['^src/session/(protocol|page-protocol|link|opening|worker\\.main)\\.ts', kernelTypes],
       fromNot: ['^src/ui/dev/'],
     }),

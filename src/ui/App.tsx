@@ -1,5 +1,5 @@
 // The root component: the desktop page, the phone page or the embed.
-import { createElement, lazy, Suspense, useEffect, useSyncExternalStore } from 'react';
+import { createElement, lazy, Suspense, useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Boundary } from './design/Boundary.tsx';
 import { Button } from './design/Button.tsx';
@@ -8,6 +8,7 @@ import { listenToKeys } from './keyboard/shortcuts.ts';
 import { Notices, Transcript } from './layout/Notices.tsx';
 import { DesktopPage } from './layout/DesktopPage.tsx';
 import { PhonePage } from './layout/PhonePage.tsx';
+import { useIsWide } from './layout/wide.ts';
 import { useRun } from './store/run-store.ts';
 import { useView } from './store/view-store.ts';
 
@@ -23,16 +24,9 @@ const dialogs = {
 // Created once, so that a change of speed or dialog does not render the whole page again.
 const desktop = <DesktopPage />;
 const phone = <PhonePage />;
-const wide = matchMedia('(min-width: 900px)');
 
 export function App() {
-  const isWide = useSyncExternalStore(
-    (changed) => {
-      wide.addEventListener('change', changed);
-      return () => wide.removeEventListener('change', changed);
-    },
-    () => wide.matches,
-  );
+  const isWide = useIsWide();
   const state = useRun((run) => (run.isRecorded ? 'recorded' : run.phase));
   const speed = useRun((run) => run.speed);
   const dialog = useView((view) => view.dialog);

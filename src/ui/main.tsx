@@ -3,6 +3,7 @@ import './design/base.css';
 import { startTransition } from 'react';
 import { createRoot } from 'react-dom/client';
 import { App } from './App.tsx';
+import { isAttached } from './attach/mode.ts';
 import { embedOptions } from './embed/options.ts';
 import { followLessonLinks } from './panels/lesson/follow-links.ts';
 import { followAddress, openingRun } from './store/opening.ts';
@@ -80,9 +81,11 @@ function showHandedInReport(): void {
   if (location.hash.startsWith('#report=')) viewStore.setState({ dialog: 'class' });
 }
 
+// A page that holds somebody's rights to a real cluster opens no links, lessons or files, and takes no messages.
+const isOrdinary = embedOptions === undefined && !isAttached;
 // The page appears after its run was requested, so that no press comes before the run.
-const started = embedOptions === undefined ? start() : undefined;
-if (embedOptions === undefined) {
+const started = isOrdinary ? start() : undefined;
+if (isOrdinary) {
   followAddress(({ run, options }) => startRun(run, options));
   stopWhenHidden();
   joinApiProxy();
@@ -91,11 +94,12 @@ if (embedOptions === undefined) {
   addEventListener('hashchange', showHandedInReport);
   void keepOffline();
 }
-void Promise.all([texts, started]).finally(() => {
+void Promise.all([texts, started]).finally(async () => {
+  const page = isAttached ? (await import('./attach/start.tsx')).startAttached() : <App />;
   const root = document.getElementById('root');
   // In a transition React renders in short slices.
-  if (root !== null) startTransition(() => createRoot(root).render(<App />));
-  if (embedOptions === undefined) followLessonLinks();
+  if (root !== null) startTransition(() => createRoot(root).render(page));
+  if (isOrdinary) followLessonLinks();
   // Type faces come last: the system's serve until then.
   const load = () => void import('./design/fonts.ts');
   if ('requestIdleCallback' in window) requestIdleCallback(load, { timeout: 2500 });

@@ -1,13 +1,12 @@
 // Turns each stored change, at the first etcd member that applies it, into the scene's pods, nodes and objects.
-import { parseTime } from '../../api/meta/time.ts';
 import type { TraceEvent } from '../../kernel/world.ts';
 import type { EtcdChange, EtcdEvent } from '../../programs/etcd/events.ts';
 import type { FoldContext } from '../fold.ts';
 import type { KeyStore } from '../key-store.ts';
 import type { NodeRecord } from '../records.ts';
-import { podRecord, requestsOf, resourcesOf, type Requests } from './pods.ts';
+import { nodeRecord, objectRecord } from './objects.ts';
+import { podRecord, requestsOf, type Requests } from './pods.ts';
 import { parseKey, type KeyParts, type Stored, type StoredNode, type StoredPod } from './stored-object.ts';
-import { selectorOf, summaryOf, wantedPodsOf } from './summary.ts';
 
 interface Placed extends Requests {
   readonly node: string;
@@ -21,8 +20,6 @@ export interface ObjectChange {
   readonly after: Stored | null;
 }
 
-const noOwner = null;
-const noLabels: Readonly<Record<string, string>> = {};
 const undrawn = new Set(['events', 'masterleases', 'ranges']);
 
 export class StoreFold {
@@ -82,24 +79,7 @@ export class StoreFold {
   private foldObject(context: FoldContext, { group, resource, namespace, name }: KeyParts, object: Stored | null): void {
     const id = `object:${group}/${resource}/${namespace}/${name}`;
     if (object === null) return context.remove(id);
-    const meta = object.metadata ?? {};
-    const owner = meta.ownerReferences?.find((each) => each.controller === true) ?? meta.ownerReferences?.[0];
-    context.put({
-      table: 'object',
-      id,
-      apiVersion: object.apiVersion ?? '',
-      kind: object.kind ?? '',
-      resource,
-      namespace,
-      name,
-      uid: meta.uid ?? '',
-      owner: owner === undefined ? noOwner : { kind: owner.kind, name: owner.name, uid: owner.uid },
-      labels: meta.labels ?? noLabels,
-      selector: selectorOf(object),
-      summary: summaryOf(object),
-      wantedPods: wantedPodsOf(object),
-      createdMs: (parseTime(meta.creationTimestamp) ?? context.epochMs) - context.epochMs,
-    });
+    context.put(objectRecord(id, { resource, namespace, name }, object, context.epochMs));
   }
 
   private foldPod(context: FoldContext, key: string, pod: StoredPod | null): void {
@@ -171,29 +151,7 @@ export class StoreFold {
   private foldNode(context: FoldContext, name: string, node: StoredNode | null): void {
     const id = `node:${name}`;
     if (node === null) return context.remove(id);
-    const { cpuMilli, memoryBytes } = resourcesOf(node.status?.allocatable ?? node.status?.capacity);
-    const conditions = node.status?.conditions ?? [];
-    const ready = conditions.find((condition) => condition.type === 'Ready')?.status;
     const before = context.store.get(id);
-    context.put({
-      table: 'node',
-      id,
-      name,
-      machine: name,
-      ready: ready === 'True' || ready === 'Unknown' ? ready : 'False',
-      unschedulable: node.spec?.unschedulable === true,
-      taints: (node.spec?.taints ?? []).map(
-        (taint) => `${taint.key}${taint.value === undefined || taint.value === '' ? '' : `=${taint.value}`}:${taint.effect}`,
-      ),
-      conditions: conditions.map((condition) => ({
-        type: condition.type,
-        status: condition.status,
-        reason: condition.reason ?? '',
-        message: condition.message ?? '',
-      })),
-      capacity: { cpuMilli, memoryBytes, pods: Number(node.status?.allocatable?.['pods'] ?? node.status?.capacity?.['pods'] ?? 0) },
-      requested: { ...(this.sums.get(name) ?? { cpuMilli: 0, memoryBytes: 0, pods: 0 }) },
-      used: before?.table === 'node' ? before.used : { cpuMilli: 0, memoryBytes: 0 },
-    });
+    context.put(nodeRecord(name, node, this.sums.get(name), before?.table === 'node' ? before.used : undefined));
   }
 }

@@ -13,6 +13,7 @@ const served: readonly PresetName[] = presetNames.filter((name) => name !== 'bar
 
 export const usage = `usage: terrarium [flags]          a cluster for kubectl and tests (in a checkout: npm run serve -- [flags])
        terrarium page [--port N]  the page
+       terrarium attach [--help]  the page on your real cluster
 
   --preset NAME      ${served.join(', ')} (default)
   --nodes N          how many nodes, instead of the preset's

@@ -1,7 +1,8 @@
 #!/usr/bin/env node
-// The package's command: `terrarium [flags]` serves a cluster, `terrarium page` the page.
+// The package's command: `terrarium [flags]` serves a cluster, `terrarium page` the page, and `terrarium attach` shows a real cluster.
 import { pageFolder } from './page-folder.ts';
 
 const [command, ...args] = process.argv.slice(2);
 if (command === 'page') (await import('./serve-folder.ts')).serveFolder(pageFolder, args);
+else if (command === 'attach') await (await import('./attach.ts')).attach(pageFolder, args);
 else await import('./serve.ts');

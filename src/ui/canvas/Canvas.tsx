@@ -24,6 +24,7 @@ import { keepCamera } from './camera.ts';
 import { embedOptions } from '../embed/options.ts';
 import { moveAmongThings } from '../keyboard/roving.ts';
 import { useSize } from '../design/use-size.ts';
+import { isAttached } from '../attach/mode.ts';
 import css from './canvas.module.css';
 
 const ThingMenu = lazy(() => import('./ThingMenu.tsx').then((module) => ({ default: module.ThingMenu })));
@@ -263,7 +264,7 @@ function Picture({ quiet = false, clear = nothingCovered, scale = 1 }: CanvasPro
         <HoverCard />
       </div>
       {/* Outside of the graph's element: its keys are not the graph's. */}
-      {menu !== undefined && (
+      {menu !== undefined && !isAttached && (
         <Suspense fallback={null}>
           <ThingMenu />
         </Suspense>

@@ -8,6 +8,7 @@ import { useStory } from '../store/story-store.ts';
 import { useView, viewStore } from '../store/view-store.ts';
 import { shownStore, useShown } from './shown.ts';
 import { MenuButton } from '../design/MenuButton.tsx';
+import { isAttached } from '../attach/mode.ts';
 import css from './canvas.module.css';
 
 export function CanvasTools() {
@@ -24,7 +25,7 @@ export function CanvasTools() {
   if (isTold) return null;
   return (
     <div className={css.tools} data-card>
-      {chosen.length > 0 && (
+      {chosen.length > 0 && !isAttached && (
         <>
           <Button
             kind="danger"
@@ -53,15 +54,17 @@ export function CanvasTools() {
         </IconButton>
       )}
       <ShowMenu />
-      <Button aria-label={cut('draw')} aria-pressed={isDrawing} onClick={() => viewStore.setState({ drawingCut: !isDrawing })}>
-        <Scissors size={15} />
-        {word('cut')}
-      </Button>
+      {!isAttached && (
+        <Button aria-label={cut('draw')} aria-pressed={isDrawing} onClick={() => viewStore.setState({ drawingCut: !isDrawing })}>
+          <Scissors size={15} />
+          {word('cut')}
+        </Button>
+      )}
     </div>
   );
 }
 
-const kinds = ['messages', 'addresses', 'capacity', 'outside'] as const;
+const kinds = isAttached ? (['addresses', 'capacity'] as const) : (['messages', 'addresses', 'capacity', 'outside'] as const);
 
 /** The menu of optional layers. */
 function ShowMenu() {

@@ -10,6 +10,7 @@ import { useLight } from '../store/story-store.ts';
 import { useView } from '../store/view-store.ts';
 import type { agents, Face, Part, Rect } from './layout.ts';
 import { chipProcess, processLook, sideOf } from './looks.ts';
+import { isAttached } from '../attach/mode.ts';
 import css from './machine.module.css';
 
 function usePart(machine: string, program: string, on: boolean) {
@@ -110,8 +111,8 @@ interface AgentProps {
 export const AgentDot = memo(function AgentDot({ machine, agent, on }: AgentProps) {
   const { t } = useTranslation();
   const { process, id, isChosen, light, look } = usePart(machine, agent, on);
-  // This cluster has another pod network, or none.
-  if (agent === 'calico-node' && process === undefined) return null;
+  // This cluster has another pod network, or none. A real cluster may have any agents.
+  if ((agent === 'calico-node' || isAttached) && process === undefined) return null;
   const name = t(`process.${agent}`);
   const label = t('process.label', { name, machine, state: stateOf(look) });
   function stateOf(seen: typeof look): string {

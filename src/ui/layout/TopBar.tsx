@@ -67,7 +67,7 @@ function OwnCluster() {
   return isAway ? <Button onClick={returnToOwnCluster}>{t('top.back')}</Button> : null;
 }
 
-function LanguageButton() {
+export function LanguageButton() {
   const { t } = useTranslation('page');
   const language = useSettings((settings) => settings.language);
   return (

@@ -1,0 +1,121 @@
+// `terrarium attach` through the real `kubectl proxy`. Our own server plays the cluster; only its kubeconfig is passed on.
+import { execFile, spawn, spawnSync, type ChildProcess } from 'node:child_process';
+import { createInterface } from 'node:readline';
+import { promisify } from 'node:util';
+import { decodeLink } from '../src/session/link.ts';
+import { smallTexts } from './legible.ts';
+import { expect, onlyOn, test } from './page.ts';
+
+onlyOn('desktop-en');
+
+let program = '';
+let kubeconfig = '';
+const children: ChildProcess[] = [];
+
+test.beforeEach(() => {
+  // kubectl 1.36 where the conformance suite can fetch it, else the one on PATH.
+  program ||= spawnSync('../shared/conformance/get-kubectl', ['.cache/kubectl'], { encoding: 'utf8' }).stdout?.trim() || 'kubectl';
+  test.skip(spawnSync(program, ['version', '--client']).status !== 0, 'needs a real kubectl');
+});
+test.afterEach(() => children.splice(0).forEach((child) => child.kill()));
+
+/** Starts `terrarium` and returns the kubeconfig or page address that it prints. */
+async function start(...args: string[]): Promise<string> {
+  const child = spawn('node', ['scripts/run.mjs', 'src/session/cli/terrarium.ts', ...args], { stdio: ['ignore', 'pipe', 'ignore'] });
+  children.push(child);
+  for await (const line of createInterface(child.stdout)) return line.replace(/^\w+=/, '');
+  throw new Error(`terrarium ${args.join(' ')} has ended`);
+}
+const attach = (...args: string[]) => start('attach', '--kubectl', program, '--kubeconfig', kubeconfig, ...args);
+const kubectl = async (line: string) => (await promisify(execFile)(program, ['--kubeconfig', kubeconfig, ...line.split(' ')])).stdout;
+
+test('a real cluster is followed, changed only on request, and copied', async ({ terrarium, page, request, context }) => {
+  test.slow();
+  kubeconfig = await start('--speed', '5');
+  const [readOnly, writable] = await Promise.all([attach(), attach('--write')]);
+  const workload = page.getByRole('region', { name: 'Workloads' }).getByRole('button', { name: /^hello/ });
+
+  await test.step('a Deployment made by kubectl appears and is followed', async () => {
+    let socketEvents = 0;
+    page.on('websocket', (socket) => socket.on('framereceived', () => socketEvents++));
+    await page.goto(readOnly);
+    await expect(page.locator('[data-thing^="process:m-k8s/kube-scheduler"]')).toHaveAttribute('data-look', 'leads');
+    await expect(page.locator('[data-connection]')).toHaveCount(0);
+    await kubectl('create deployment hello --image=nginx --replicas=2 --save-config -- env PASSWORD=hunter2 sleep 9999');
+    await page.getByRole('button', { name: /Deployment hello was created/ }).click();
+    expect((await terrarium.readStory()).join(' ')).toMatch(
+      /^kubectl-create created.*inside etcd.*ReplicaSet hello-.*node w\d-k8s.*is ready/,
+    );
+    await expect(page.locator('[data-story-end]')).toContainText('2 of 2 available');
+    await expect(terrarium.pods('ready', 'hello')).toHaveCount(2);
+    expect(socketEvents).toBeGreaterThan(0);
+    await page.keyboard.press('Escape');
+    await workload.click();
+    await expect(page.locator('[data-inspector]')).toContainText('Read-only');
+    expect(await page.evaluate(smallTexts, 12.5)).toEqual([]);
+  });
+
+  await test.step('the proxy itself refuses writes, Secrets, exec and callers without the prefix', async () => {
+    const status = async (url: string, method = 'GET') => (await request.fetch(url, { method })).status();
+    const hello = `${readOnly}cluster/apis/apps/v1/namespaces/default/deployments/hello`;
+    expect(await status(hello)).toBe(200);
+    for (const method of ['DELETE', 'PATCH', 'PUT', 'POST']) expect(await status(hello, method), method).toBe(403);
+    for (const path of [
+      'secrets',
+      'namespaces/default/secrets',
+      'namespaces/default%2Fsecrets',
+      'namespaces/default/pods/x/exec',
+      'nodes/w1-k8s/proxy/pods',
+    ])
+      expect(await status(`${writable}cluster/api/v1/${path}`), path).toBe(403);
+    expect(await status(new URL('/api/v1/pods', writable).href)).toBe(404);
+  });
+
+  await test.step('links and messages do nothing, and a change waits after its dry run', async () => {
+    const writes: string[] = [];
+    page.on('request', (sent) => sent.method() !== 'GET' && writes.push(sent.url()));
+    const line = 'kubectl delete deployment hello';
+    await page.goto(`${writable}?embed=v1&start=now&command=${line}`);
+    await workload.click();
+    await page.evaluate((text) => postMessage({ terrarium: 1, command: 'run', line: text }, '*'), line);
+    await page.getByLabel('Replicas', { exact: true }).fill('3');
+    await page.getByRole('button', { name: 'Scale…' }).click();
+    await expect(page.getByRole('dialog')).toContainText('kubectl scale deployment/hello -n default --replicas=3');
+    await expect(page.locator('[data-diff] [data-sign="+"]')).toHaveText('+ replicas: 3');
+    expect(await kubectl('get deployment hello -o jsonpath={.spec.replicas}')).toBe('2');
+    expect(writes).toEqual([expect.stringContaining('dryRun=All')]);
+    expect(page.workers()).toEqual([]);
+    await page.locator('[data-commit]').click();
+    await expect(terrarium.pods('ready', 'hello')).toHaveCount(3);
+  });
+
+  await test.step('the copy runs on another origin, without the password', async () => {
+    await page.getByRole('button', { name: 'Take it into the glass' }).click();
+    await page.getByRole('button', { name: 'Prepare the copy' }).click();
+    const [copy] = await Promise.all([context.waitForEvent('page'), page.getByRole('button', { name: 'Open the copy' }).click()]);
+    await expect(copy.locator('[data-mark="ready"][aria-label*="hello"]')).toHaveCount(3, { timeout: 90_000 });
+    const { origin, hash } = new URL(copy.url());
+    expect(origin).not.toBe(new URL(writable).origin);
+    expect(JSON.stringify(decodeLink(hash.replace('#run=', '')).value)).not.toContain('hunter2');
+    await copy.close();
+  });
+
+  children[0]?.kill();
+  await expect(page.locator('[data-connection="lost"]')).toBeVisible();
+});
+
+test('the same page on 1,000 nodes @long', async ({ terrarium, page }) => {
+  test.setTimeout(1_200_000);
+  kubeconfig = await start('--preset', 'conformance', '--nodes', '1000');
+  await page.goto(await attach());
+  await expect(page.locator('[data-node-map]')).toContainText('1000 Ready', { timeout: 120_000 });
+  await expect(page.locator('[data-connection]')).toHaveCount(0, { timeout: 120_000 });
+  await page.getByTitle('node-777').click();
+  await expect(terrarium.machine('node-777')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await kubectl('create deployment hello --image=nginx');
+  await page.getByRole('button', { name: /Deployment hello was created/ }).click();
+  await terrarium.readStory();
+  // The picture has turned to the pod's node.
+  await expect(terrarium.pods('ready', 'hello')).toHaveCount(1);
+});

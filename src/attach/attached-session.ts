@@ -1,0 +1,117 @@
+// Speaks session/protocol.ts for a real cluster. It only reads the cache, and it refuses every command.
+import { sameData, toDiff, type Change } from '../scene/diff.ts';
+import type { SceneDiff, SceneRecord } from '../scene/records.ts';
+import { protocolVersion, type Control, type FromSession, type ToSession } from '../session/protocol.ts';
+import { ToldStory } from '../session/told-story.ts';
+import type { ClusterCache, Workload } from './cache.ts';
+import { changedFields, ChangeStory } from './change-story.ts';
+import { drawCluster, summarizeWorkers, workersPerPage, type WorkerSummary } from './picture.ts';
+
+const maxStories = 30;
+
+export class AttachedSession {
+  /** The latest changes, newest first. */
+  stories: readonly ChangeStory[] = [];
+  workers: readonly WorkerSummary[] = [];
+  /** The page of workers that is drawn, from 0. */
+  page = 0;
+  private readonly cache: ClusterCache;
+  private readonly told = new ToldStory();
+  private send: ((message: FromSession) => void) | undefined;
+  private drawn = new Map<string, SceneRecord>();
+  private drawnVersion = -1;
+  private seq = 0;
+  private selected = '';
+  /** The reader has asked for the next step. */
+  private isWaiting = false;
+
+  constructor(cache: ClusterCache) {
+    this.cache = cache;
+    cache.onWatched = (after, before) => this.beginStory(after, before);
+  }
+
+  listen(send: (message: FromSession) => void): void {
+    this.send = send;
+    send({ kind: 'ready', version: protocolVersion });
+  }
+
+  post(message: ToSession): void {
+    if (message.kind === 'command') this.send?.({ kind: 'refused', id: message.id, refusal: { key: 'no-run', params: {} } });
+    else if (message.kind === 'query') this.send?.({ kind: 'answer', id: message.id, answer: undefined });
+    else this.control(message.control);
+  }
+
+  close(): void {
+    this.send = undefined;
+  }
+
+  /** Turns to the page of a worker in the next frame. Other names change nothing. */
+  showNode(name: string | undefined): void {
+    const at = this.workers.findIndex((worker) => worker.name === name);
+    if (at >= 0) this.page = Math.floor(at / workersPerPage);
+    this.drawnVersion = -1;
+  }
+
+  /** Adds an object to the scene, so that the canvas can mark its pods. */
+  showObject(uid: string): void {
+    this.selected = uid;
+    this.drawnVersion = -1;
+  }
+
+  /** Advances the stories, and sends a frame if anything has changed. Call it a few times a second. */
+  tick(): void {
+    const { cache, told } = this;
+    for (const story of this.stories) story.advance();
+    if (cache.version !== this.drawnVersion) this.workers = summarizeWorkers(cache);
+    if (this.isWaiting) this.stepForward();
+    const story = told.takeUpdate(this.find, this.isWaiting);
+    if (story === undefined && cache.version === this.drawnVersion) return;
+    const nowMs = cache.nowMs();
+    const time = { nowMs, endMs: nowMs, playing: true, speed: 1, actualSpeed: 1 };
+    const frame = { ...time, seq: ++this.seq, diff: this.draw(), flights: [], moments: [] };
+    this.send?.({ kind: 'frame', frame: story === undefined ? frame : { ...frame, story } });
+  }
+
+  private readonly find = (root: number) => this.stories.find(({ story }) => story.root === root)?.story;
+
+  private control(control: Control): void {
+    if (control.control === 'tell') this.told.begin(control.root);
+    else if (control.control === 'previous-step') this.told.back(this.find);
+    else if (control.control !== 'next-step') return;
+    this.isWaiting = control.control !== 'previous-step';
+    this.tick();
+  }
+
+  private stepForward(): void {
+    const { told } = this;
+    const current = this.stories.find(({ story }) => story.root === told.root);
+    if (told.next(this.find) !== undefined) told.forward();
+    else if (current?.story.isOver === false) return;
+    else told.end();
+    this.isWaiting = false;
+    this.showNode(current?.node);
+  }
+
+  private beginStory(after: Workload, before: Workload | undefined): void {
+    const isOwnedPod = after.kind === 'Pod' && after.metadata?.ownerReferences !== undefined;
+    if (isOwnedPod || after.kind === 'Lease' || after.kind === 'ReplicaSet' || changedFields(after, before).length === 0) return;
+    const begun = new ChangeStory(this.cache, (this.stories[0]?.story.root ?? 0) + 1, after, before);
+    this.stories = [begun, ...this.stories].filter(({ story }, at) => at < maxStories || story.root === this.told.root);
+  }
+
+  private draw(): SceneDiff {
+    const { cache, workers } = this;
+    this.page = Math.max(0, Math.min(this.page, Math.ceil(workers.length / workersPerPage) - 1));
+    const names = workers.slice(this.page * workersPerPage, (this.page + 1) * workersPerPage).map(({ name }) => name);
+    const records = drawCluster(cache, names).concat(cache.objects.items.get(this.selected)?.record ?? []);
+    const next = new Map(records.map((record) => [record.id, record]));
+    const changes = new Map<string, Change>();
+    for (const id of [...this.drawn.keys(), ...next.keys()]) {
+      const [before, after] = [this.drawn.get(id), next.get(id)];
+      if (!sameData(before, after)) changes.set(id, { before, after });
+    }
+    this.drawn = next;
+    this.drawnVersion = cache.version;
+    return toDiff(changes);
+  }
+}

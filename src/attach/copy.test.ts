@@ -1,0 +1,43 @@
+// A copy holds no password, and it runs.
+import { readFileSync } from 'node:fs';
+import { afterEach, expect, test, vi } from 'vitest';
+import { parse } from 'yaml';
+import { decodeLink, encodeLink } from '../session/link.ts';
+import { openCluster } from '../session/open-cluster.ts';
+import { Driver } from '../session/testing/drive.ts';
+import { ClusterCache } from './cache.ts';
+import { copyCluster } from './copy.ts';
+import type { ApiObject } from './resources.ts';
+
+afterEach(() => void vi.unstubAllGlobals());
+
+test('a namespace of a cloud cluster runs in the simulation, without its passwords', async () => {
+  const objects = parse(readFileSync('src/attach/testdata/shop.yaml', 'utf8')) as ApiObject[];
+  vi.stubGlobal('fetch', async (url: string) => {
+    const items = objects.filter(({ kind = '' }) => url.includes(`/${kind.toLowerCase()}s?`));
+    return Response.json({ items, metadata: {} }, { status: url.includes('/roles?') ? 403 : 200 });
+  });
+  const cache = new ClusterCache(() => 0);
+  for (const node of objects.filter(({ kind }) => kind === 'Node')) cache.sink('Node').put(node, false);
+  const copy = await copyCluster('', cache, ['shop'], readFileSync('src/ui/panels/editor/examples/metrics-server.yaml', 'utf8'));
+  expect(JSON.stringify(copy)).not.toContain('hunter2');
+  expect(copy.forbidden).toEqual(['Role']);
+  expect(decodeLink(encodeLink({ run: copy.run })).value?.run).toEqual(copy.run);
+
+  const driver = new Driver(openCluster);
+  driver.control({ control: 'start', run: copy.run, untilMs: copy.momentMs, playing: true, speed: 50 });
+  expect(driver.terminal.filter(({ kind }) => kind === 'stderr')).toEqual([]);
+  const pods = [...driver.scene.values()].flatMap((pod) =>
+    pod.table === 'pod' && pod.namespace === 'shop' ? `${pod.name.split('-')[0]} ${pod.status} ${pod.node}` : [],
+  );
+  const web = 'web Running ip-10-0-1-7.ec2.internal';
+  expect(pods.sort()).toEqual(['db Running laptop-copy', 'report Completed laptop-copy', web, web]);
+
+  driver.command({
+    do: 'run',
+    machine: 'laptop',
+    line: 'sleep 30; kubectl top pod -n shop; kubectl run c -i --restart=Never --image=busybox -- wget -qO- web.shop',
+  });
+  driver.pass(1200);
+  expect(driver.terminal.map(({ text }) => text).join('')).toMatch(/db-0 +\d+m.*a stand-in for/s);
+});

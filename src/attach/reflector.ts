@@ -1,0 +1,95 @@
+// Keeps one kind up to date: lists it, watches from the list's version, and lists again only if that version has expired.
+// Source: kubernetes.io/docs/reference/using-api/api-concepts, "Efficient detection of changes".
+import { ApiError, hasCode, list, watchBriefly, watchBySocket } from './api-client.ts';
+import { collectionPath, type ApiObject, type Kind } from './resources.ts';
+
+export interface Connection {
+  readonly state: 'loading' | 'live' | 'forbidden' | 'lost';
+  /** The server's or the browser's explanation. */
+  readonly message?: string;
+}
+
+export interface Sink {
+  /** `isWatched`: the change has just happened, whereas a listed object may be old. */
+  put(object: ApiObject, isWatched: boolean): void;
+  remove(uid: string): void;
+  /** Removes the objects that a complete list did not contain. */
+  keepOnly(uids: ReadonlySet<string>): void;
+  report(connection: Connection): void;
+}
+
+export interface ReflectOptions {
+  readonly base: string;
+  readonly namespace: string;
+  /** Ends the loop after its current request. */
+  readonly signal?: AbortSignal;
+  readonly sleep?: (ms: number) => Promise<void>;
+}
+
+const maxBackoffMs = 10_000;
+const forbiddenRetryMs = 60_000;
+/** After a failed upgrade, this many HTTP watches come before the next attempt. */
+const briefWatches = 30;
+const realSleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
+
+/** Never rejects: it reports each failure to `sink` and tries again. */
+export async function reflect(kind: Kind, sink: Sink, { base, namespace, signal, sleep = realSleep }: ReflectOptions): Promise<void> {
+  const url = base + collectionPath(kind, namespace);
+  // The heartbeats of 1,000 nodes would be 100 events a second.
+  const selector: Record<string, string> = kind === 'Lease' ? { fieldSelector: 'metadata.namespace!=kube-node-lease' } : {};
+  let version = '';
+  let failures = 0;
+  let briefLeft = 0;
+
+  async function listAll(): Promise<void> {
+    const uids = new Set<string>();
+    const add = (object: ApiObject): void => {
+      uids.add(object.metadata?.uid ?? '');
+      sink.put(object, false);
+    };
+    version = await list(base, kind, namespace, add, selector);
+    sink.keepOnly(uids);
+  }
+
+  function take(json: string): void {
+    const { type, object } = JSON.parse(json) as { type: string; object: ApiObject & { code: number; message: string } };
+    if (type === 'ERROR') throw new ApiError(object.code, object.message);
+    if (type === 'DELETED') sink.remove(object.metadata?.uid ?? '');
+    else if (type !== 'BOOKMARK') sink.put(object, true);
+    version = object.metadata?.resourceVersion ?? version;
+  }
+
+  async function watch(): Promise<void> {
+    const query = { ...selector, watch: 'true', allowWatchBookmarks: 'true', resourceVersion: version };
+    if (briefLeft === 0 && (await watchBySocket(url, query, () => sink.report({ state: 'live' }), take))) return;
+    // A browser hides why an upgrade failed. HTTP either gives the reason or works where WebSockets are blocked.
+    (await watchBriefly(url, query)).forEach(take);
+    briefLeft = (briefLeft || briefWatches) - 1;
+    sink.report({ state: 'live' });
+  }
+
+  sink.report({ state: 'loading' });
+  while (signal?.aborted !== true) {
+    try {
+      if (version === '') await listAll();
+      await watch();
+      failures = 0;
+      await sleep(250);
+    } catch (error) {
+      const { message } = error as Error;
+      if (hasCode(error, 403)) {
+        // An account that may list but not watch gets a fresh list each time.
+        if (version === '') sink.keepOnly(new Set());
+        version = '';
+        sink.report({ state: 'forbidden', message });
+        await sleep(forbiddenRetryMs);
+        continue;
+      }
+      // A version is "too large" after etcd was restored from a backup.
+      const isExpired = hasCode(error, 410) || /too large resource version/i.test(message);
+      if (isExpired) version = '';
+      sink.report(isExpired ? { state: 'loading' } : { state: 'lost', message });
+      await sleep(Math.min(maxBackoffMs, 500 * 2 ** failures++));
+    }
+  }
+}

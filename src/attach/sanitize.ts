@@ -1,0 +1,110 @@
+// Prepares real objects for a simulated cluster. Every field that commonly holds a password stays behind: annotations (which include
+// kubectl's last applied manifest), environment values, commands, probes, hooks and volume options. Secrets are never read at all.
+import type { Container, PodSpec, PodTemplateSpec, Service, ServiceSpec, Volume } from '../api/generated/core-v1.ts';
+import type { ApiObject } from './resources.ts';
+
+const placeholder = 'not-copied';
+type Fields = Readonly<Record<string, unknown>>;
+const pick = <T extends object>(from: T, ...keys: readonly (keyof T)[]) => Object.fromEntries(keys.map((key) => [key, from[key]]));
+const omit = (from: object, ...keys: readonly string[]) => Object.fromEntries(Object.entries(from).filter(([key]) => !keys.includes(key)));
+
+/** Rewrites every object inside a JSON value, innermost first. `key` is the name of the field that holds it. */
+function rewrite(value: unknown, change: (fields: Fields, key: string) => unknown, key = ''): unknown {
+  if (Array.isArray(value)) return value.map((item) => rewrite(item, change, key));
+  if (typeof value !== 'object' || value === null) return value;
+  return change(Object.fromEntries(Object.entries(value).map(([name, item]) => [name, rewrite(item, change, name)])), key);
+}
+
+/** `services` tell the stand-ins on which ports to listen. */
+export function sanitize(object: ApiObject, services: readonly Service[]): ApiObject {
+  const nearby = services.filter(({ metadata }) => metadata?.namespace === object.metadata?.namespace);
+  return rewrite(omit(object, 'status', 'secrets', 'imagePullSecrets'), (fields, key) => {
+    if (key === 'metadata') return pick(fields, 'name', 'namespace', 'labels');
+    // The simulated API server gives a Job a new uid, and derives its selector and labels from that.
+    if (key === 'labels') return omit(fields, 'controller-uid', 'batch.kubernetes.io/controller-uid');
+    if (key === 'spec' && object.kind === 'Job') return omit(fields, 'selector', 'manualSelector', 'managedBy');
+    if (key === 'spec' && object.kind === 'Service') return serviceSpec(fields);
+    // Claims use the simulated cluster's default StorageClass, which makes local volumes.
+    if (key === 'spec' && 'accessModes' in fields) return { accessModes: ['ReadWriteOnce'], resources: fields['resources'] };
+    const { metadata, spec } = fields as Partial<PodTemplateSpec>;
+    return spec?.containers === undefined ? fields : { ...fields, spec: podSpec(spec, targetPorts(nearby, metadata?.labels ?? {})) };
+  }) as ApiObject;
+}
+
+function serviceSpec(spec: ServiceSpec): Fields {
+  return {
+    ...pick(spec, 'type', 'selector', 'externalName', 'sessionAffinity', 'publishNotReadyAddresses', 'internalTrafficPolicy'),
+    ports: spec.ports?.map((port) => omit(port, 'nodePort')),
+    clusterIP: spec.clusterIP === 'None' ? 'None' : undefined,
+  };
+}
+
+function targetPorts(services: readonly Service[], labels: Fields): readonly number[] {
+  return services
+    .filter(({ spec }) => spec?.selector !== undefined && Object.entries(spec.selector).every(([key, value]) => labels[key] === value))
+    .flatMap(({ spec }) => spec?.ports?.map(({ targetPort }) => targetPort) ?? [])
+    .filter((port) => typeof port === 'number');
+}
+
+function podSpec(spec: PodSpec, servedPorts: readonly number[]): Fields {
+  const { containers = [], initContainers } = spec;
+  const declared = [...containers, ...(initContainers ?? [])].flatMap(({ ports = [] }) => ports.map(({ containerPort }) => containerPort));
+  const undeclared = [...new Set(servedPorts)].filter((port) => !declared.includes(port));
+  return {
+    ...pick(
+      spec,
+      'nodeSelector',
+      'affinity',
+      'tolerations',
+      'topologySpreadConstraints',
+      'priorityClassName',
+      'schedulingGates',
+      'resources',
+    ),
+    ...pick(spec, 'restartPolicy', 'terminationGracePeriodSeconds', 'serviceAccountName', 'securityContext', 'hostNetwork', 'subdomain'),
+    containers: containers.map((each, at) => container(each, at === 0 ? undeclared : [])),
+    initContainers: initContainers?.map((each) => container(each, [])),
+    volumes: spec.volumes?.map(volume),
+  };
+}
+
+function container(real: Container, morePorts: readonly number[]): Fields {
+  // The simulated registries answer an unknown image with a stand-in, unless its name says that it is private.
+  const image = (real.image ?? '').replace(/@.*/, '').replace(/.*\//, '').replaceAll('private', 'own');
+  return {
+    ...pick(real, 'name', 'resources', 'restartPolicy', 'securityContext', 'volumeMounts', 'envFrom'),
+    image: `ghcr.io/stand-in/${image}`,
+    ports: [...(real.ports ?? []), ...morePorts.map((containerPort) => ({ containerPort }))],
+    env: real.env?.map(({ name, valueFrom }) => (valueFrom === undefined ? { name, value: placeholder } : { name, valueFrom })),
+  };
+}
+
+function volume(real: Volume): Fields {
+  const source = (['configMap', 'secret', 'projected', 'downwardAPI', 'persistentVolumeClaim', 'ephemeral'] as const).find(
+    (key) => key in real,
+  );
+  return source === undefined ? { name: real.name, emptyDir: {} } : pick(real, 'name', source);
+}
+
+/** The Secrets and ConfigMaps that `objects` refer to, with a placeholder for each key that they name. */
+export function placeholdersFor(objects: readonly ApiObject[]): readonly ApiObject[] {
+  const found = new Map<string, ApiObject & { data: Record<string, string> }>();
+  for (const object of objects)
+    rewrite(object, (fields, field) => {
+      const {
+        secretName,
+        name = secretName,
+        key,
+        items = [],
+      } = fields as { secretName?: string; name?: string; key?: string; items?: { key: string }[] };
+      if (!/^(secret|configMap)(Ref|KeyRef)?$/.test(field) || name === undefined || name === 'kube-root-ca.crt') return fields;
+      const kind = field.startsWith('secret') ? 'Secret' : 'ConfigMap';
+      const namespace = object.metadata?.namespace ?? '';
+      const id = `${kind}/${namespace}/${name}`;
+      const entry = found.get(id) ?? { apiVersion: 'v1', kind, metadata: { namespace, name }, data: {} };
+      for (const item of key === undefined ? items : [{ key }]) entry.data[item.key] = kind === 'Secret' ? btoa(placeholder) : placeholder;
+      found.set(id, entry);
+      return fields;
+    });
+  return [...found.values()];
+}

@@ -1,0 +1,65 @@
+// The records of a stored Node and of any other object but a Pod.
+import { parseTime } from '../../api/meta/time.ts';
+import type { NodeRecord, ObjectRecord } from '../records.ts';
+import { resourcesOf } from './pods.ts';
+import type { KeyParts, Stored, StoredNode } from './stored-object.ts';
+import { selectorOf, summaryOf, wantedPodsOf } from './summary.ts';
+
+const noLabels: Readonly<Record<string, string>> = {};
+
+export function objectRecord(
+  id: string,
+  { resource, namespace, name }: Omit<KeyParts, 'group'>,
+  object: Stored,
+  epochMs: number,
+): ObjectRecord {
+  const meta = object.metadata ?? {};
+  const owner = meta.ownerReferences?.find((each) => each.controller === true) ?? meta.ownerReferences?.[0];
+  return {
+    table: 'object',
+    id,
+    apiVersion: object.apiVersion ?? '',
+    kind: object.kind ?? '',
+    resource,
+    namespace,
+    name,
+    uid: meta.uid ?? '',
+    owner: owner === undefined ? null : { kind: owner.kind, name: owner.name, uid: owner.uid },
+    labels: meta.labels ?? noLabels,
+    selector: selectorOf(object),
+    summary: summaryOf(object),
+    wantedPods: wantedPodsOf(object),
+    createdMs: (parseTime(meta.creationTimestamp) ?? epochMs) - epochMs,
+  };
+}
+
+export function nodeRecord(
+  name: string,
+  node: StoredNode,
+  requested = { cpuMilli: 0, memoryBytes: 0, pods: 0 },
+  used = { cpuMilli: 0, memoryBytes: 0 },
+): NodeRecord {
+  const { cpuMilli, memoryBytes } = resourcesOf(node.status?.allocatable ?? node.status?.capacity);
+  const conditions = node.status?.conditions ?? [];
+  const ready = conditions.find((condition) => condition.type === 'Ready')?.status;
+  return {
+    table: 'node',
+    id: `node:${name}`,
+    name,
+    machine: name,
+    ready: ready === 'True' || ready === 'Unknown' ? ready : 'False',
+    unschedulable: node.spec?.unschedulable === true,
+    taints: (node.spec?.taints ?? []).map(
+      (taint) => `${taint.key}${taint.value === undefined || taint.value === '' ? '' : `=${taint.value}`}:${taint.effect}`,
+    ),
+    conditions: conditions.map((condition) => ({
+      type: condition.type,
+      status: condition.status,
+      reason: condition.reason ?? '',
+      message: condition.message ?? '',
+    })),
+    capacity: { cpuMilli, memoryBytes, pods: Number(node.status?.allocatable?.['pods'] ?? node.status?.capacity?.['pods'] ?? 0) },
+    requested: { ...requested },
+    used,
+  };
+}
