@@ -27,6 +27,15 @@ export function wantedPodsOf(object: Stored): number | undefined {
   return replicated.has(object.kind ?? '') ? number(fields(spec)['replicas'] ?? 1) : undefined;
 }
 
+/** An autoscaler's first metric as in kubectl's TARGETS, e.g. `cpu: 170%/50%`. Empty unless it is a utilization. */
+function firstMetric(spec: Fields, status: Fields): string {
+  const resource = (metrics: unknown) => fields(list(metrics)[0]?.['resource']);
+  const wanted = resource(spec['metrics']);
+  const target = text(fields(wanted['target'])['averageUtilization']);
+  const current = text(fields(resource(status['currentMetrics'])['current'])['averageUtilization']);
+  return target === '' ? '' : `${text(wanted['name'])}: ${current || '?'}%/${target}%`;
+}
+
 export function summaryOf(object: Stored): string {
   const { spec, status, data, subsets, endpoints, rules, subjects, roleRef } = object as unknown as Readonly<Record<string, unknown>>;
   const want = fields(spec);
@@ -86,10 +95,7 @@ export function summaryOf(object: Stored): string {
         .slice(0, 3)
         .join(', ')}`;
     case 'HorizontalPodAutoscaler':
-      return (
-        `${number(statusFields['currentReplicas'])} -> ${number(statusFields['desiredReplicas'])} ` +
-        `(${number(want['minReplicas'] ?? 1)}..${number(want['maxReplicas'])})`
-      );
+      return `${firstMetric(want, statusFields)} REPLICAS ${number(statusFields['desiredReplicas'])}`.trim();
     case 'PodDisruptionBudget':
       return `ALLOWED ${number(statusFields['disruptionsAllowed'])}`;
     default:

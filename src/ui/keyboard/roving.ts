@@ -1,5 +1,6 @@
 // Arrow keys on the graph: from the focused thing to the nearest one in that direction. The graph is one stop of the Tab key.
-import { openMenu, select, viewStore } from '../store/view-store.ts';
+import { openMenu, viewStore } from '../store/view-store.ts';
+import { storyStore } from '../store/story-store.ts';
 
 const directions: Readonly<Record<string, readonly [number, number]>> = {
   ArrowLeft: [-1, 0],
@@ -15,11 +16,9 @@ export function moveAmongThings(event: React.KeyboardEvent, wrapper: HTMLElement
       ? document.activeElement
       : undefined;
   if (event.code === 'Escape' && focused !== undefined) {
-    event.stopPropagation();
+    // The key also reaches shortcuts.ts, which closes the inspector or the story.
     wrapper.tabIndex = 0;
     wrapper.focus();
-    select(undefined);
-    viewStore.setState({ chosenMachines: [], hover: undefined });
     return;
   }
   if ((event.code === 'ContextMenu' || (event.shiftKey && event.code === 'F10') || event.code === 'KeyM') && focused !== undefined) {
@@ -28,6 +27,8 @@ export function moveAmongThings(event: React.KeyboardEvent, wrapper: HTMLElement
     openMenu(focused.dataset['thing'] ?? '', rect.left + rect.width / 2, rect.bottom);
     return;
   }
+  // During a story, left and right mean Back and Next.
+  if (storyStore.getState().told !== undefined && (event.code === 'ArrowLeft' || event.code === 'ArrowRight')) return;
   const direction = directions[event.code];
   if (direction === undefined && !(event.code === 'Enter' && focused === undefined)) return;
   event.preventDefault();
