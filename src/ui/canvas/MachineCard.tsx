@@ -11,7 +11,7 @@ import { useView } from '../store/view-store.ts';
 import { agentRows, agents, hasAgents, isNodeRole, partRect, parts } from './layout.ts';
 import { useGraphLayout } from './layout-context.ts';
 import { isAboutEtcd, useMachineLight } from './light.ts';
-import { nodeState, sideOf } from './looks.ts';
+import { isSystem, nodeState, sideOf } from './looks.ts';
 import { AgentDot, PartTile } from './PartTile.tsx';
 import { OutsideCard } from './OutsideCard.tsx';
 import { useShown } from './shown.ts';
@@ -27,6 +27,7 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
   const machine = useScene((scene) => scene.machines.get(name));
   const node = usePacedScene(`node/${name}`, (scene) => scene.nodes.get(name));
   const podCount = useScene((scene) => scene.podsByNode.get(name)?.length ?? 0);
+  const systemPods = useScene((scene) => scene.podsByNode.get(name)?.filter(isSystem).length ?? 0);
   const side = useScene((scene) => sideOf(scene.faults.values(), name));
   const isCutOff = side === 'small';
   const isChosen = useView((view) => view.chosenMachines.includes(name) || view.selected === `machine:${name}`);
@@ -53,22 +54,28 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
   const seen = nodeState(machine, node);
   const state = isNoNode && machine.on ? 'ready' : seen;
   const daysAhead = machine.on ? Math.round((machine.skewMs ?? 0) / 86_400_000) : 0;
-  const trouble = daysAhead > 0 ? 'clock' : state;
+  const isCordoned = node?.unschedulable === true && state === 'ready';
+  const health = isCordoned ? 'cordoned' : state;
+  const trouble = daysAhead > 0 ? 'clock' : health;
   const stateWord = (): string => {
     if (machine.on && isCutOff) return word('cutOff');
     if (daysAhead > 0) return word('clockAhead', { days: daysAhead });
     // A powered-off machine still shows its last known node status.
     if (!machine.on && node !== undefined && box.w > 230) return word(node.ready === 'True' ? 'offSeenReady' : 'offNotReady');
     if (isManaged && machine.on) return word('managed');
-    if (node?.unschedulable === true && state === 'ready') return t('machine.cordoned');
+    if (isCordoned) return t('machine.cordoned');
     return t(`machine.${state}`);
   };
+  // The names of a cloud's nodes differ only at their end.
+  const shortName = box.w < 100 && name.length > 20 ? shortMachine(name).slice(-3) : shortMachine(name);
+  const podsText =
+    systemPods > 2 ? word('ownAndSystem', { own: podCount - systemPods, system: systemPods }) : word('pods', { count: podCount });
   const onControlPlane = machine.role !== 'worker';
   const hasEtcd = machine.role === 'etcd' || !layout.etcd.isExternal;
   const { members } = layout.etcd;
   // Omit the state label if space is short or the state is normal.
   const isNarrow = face === 'small' || face === 'column' || face === 'rows';
-  const isQuiet = box.w < 100 || (isNarrow && state === 'ready' && !isCutOff);
+  const isQuiet = box.w < 100 || (isNarrow && health === 'ready' && !isCutOff);
   return (
     <div
       className={css.machine}
@@ -90,12 +97,12 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
         data-state={state}
         aria-label={t('machine.label', { role: t(`role.${machine.role}`), name, address: machine.address, state: stateWord() })}
       >
-        <b>{face === 'small' || name.length > 20 || (layout.isPhone && face !== 'thumb') ? shortMachine(name) : name}</b>
+        <b>{face === 'small' || name.length > 20 || (layout.isPhone && face !== 'thumb') ? shortName : name}</b>
         {!isNarrow && machine.on && box.w > 230 && name.length < 12 && (
           <small>{face === 'wide' ? word('controlPlane') : t(`role.${machine.role}`)}</small>
         )}
         {shown.addresses && face !== 'small' && <small>{machine.address}</small>}
-        {face === 'small' && box.w >= 100 && isQuiet && podCount > 6 && <small>{word('pods', { count: podCount })}</small>}
+        {face === 'small' && box.w >= 100 && isQuiet && podCount > 6 && <small>{podsText}</small>}
         {isQuiet ? (
           <i className={css.lamp} data-state={machine.on && isCutOff ? 'cut' : trouble} />
         ) : (
@@ -144,15 +151,15 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
             setOpened(true);
           }}
         >
-          <b>{word('managedText', { provider: machine.provider })}</b>
-          {word('lookInside')}
+          <b>{word(isNarrow ? 'managedShort' : 'managedText', { provider: machine.provider })}</b>
+          {word(isNarrow ? 'lookInsideShort' : 'lookInside')}
         </button>
       )}
       {face === 'node' && box.h > 140 && podCount === 0 && light === undefined && <span className={css.empty}>{word('noPods')}</span>}
       {face === 'node' && box.h > 220 && (podCount > 6 || shown.capacity) && (
         <span className={css.foot}>
           {shown.capacity && node !== undefined && <span>{word('capacity', requestedOf(node))}</span>}
-          {podCount > 6 && <span>{word('pods', { count: podCount })}</span>}
+          {podCount > 6 && <span>{podsText}</span>}
         </span>
       )}
     </div>

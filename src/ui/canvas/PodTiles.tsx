@@ -75,7 +75,7 @@ export const PodTiles = memo(function PodTiles() {
             const { x, y, w, h } = place(area, grid, ghost.slot);
             return (
               <s key={ghost.id} className={css.ghost} style={{ left: x, top: y, width: w, height: h }}>
-                {grid.mode === 'mark' ? '' : shortPodName(ghost.name)}
+                {grid.mode === 'mark' || grid.mode === 'chip' ? '' : shortPodName(ghost.name)}
               </s>
             );
           }),
@@ -105,7 +105,8 @@ const PodTile = memo(function PodTile({ pod, x, y, w, h, mode, isLost }: TilePro
   const machine = useMachineLight(pod.node);
   const isCalm = useReducedMotion() === true || mode === 'mark';
   const { colour, isFilled, sign } = podLook(pod);
-  const hasRoomForSign = mode === 'mark' || h > 60 || w > 104;
+  const hasName = mode !== 'mark' && !(mode === 'chip' && sign === 'cross');
+  const hasRoomForSign = !hasName || h > 60 || w > 104;
   const stateWord = (): string => {
     if (isLost) return word(pod.mark === 'terminating' ? 'pod.lostDeleted' : 'pod.lost');
     if (pod.node === '') return word('pod.waiting');
@@ -133,7 +134,7 @@ const PodTile = memo(function PodTile({ pod, x, y, w, h, mode, isLost }: TilePro
       style={{ width: w, height: h, '--owner': `var(--${colour})` } as { width: number; height: number }}
       aria-label={t('pod.label', { name: `${pod.namespace}/${pod.name}`, status: pod.status })}
     >
-      {mode !== 'mark' && <b>{isSystem(pod) ? ownerOf(pod) : shortPodName(pod.name)}</b>}
+      {hasName && <b>{isSystem(pod) || mode === 'chip' ? ownerOf(pod) : shortPodName(pod.name)}</b>}
       {mode === 'tile' && <span>{stateWord()}</span>}
       {sign !== undefined && hasRoomForSign && !isLost && (
         <svg viewBox="0 0 14 14" aria-hidden="true" stroke={`var(--${signs[sign].colour})`}>

@@ -246,11 +246,12 @@ export function agentRows(width: number): number {
   return width >= 270 ? 1 : 2;
 }
 
-/** The most wanted machine of a row, and at most three machines around it. */
+/** The most wanted machine of a row and its neighbours: three machines, or all of four workers. */
 function windowOf(row: readonly MachineRecord[], focus: readonly string[]) {
   const at = focus.map((name) => row.findIndex((machine) => machine.name === name)).find((found) => found >= 0) ?? 0;
-  const first = Math.max(0, Math.min(at - 1, row.length - 3));
-  return { focused: row[at], shown: row.slice(first, first + 3), hasMore: row.length > 3 };
+  const size = row.length === 4 && row[0]?.role === 'worker' ? 4 : 3;
+  const first = Math.max(0, Math.min(at - 1, row.length - size));
+  return { focused: row[at], shown: row.slice(first, first + size), hasMore: row.length > size };
 }
 
 /** Masters side by side, so that an election can be seen. Below them the worker that matters is wide and its neighbours are narrow. */

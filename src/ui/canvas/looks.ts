@@ -58,7 +58,7 @@ export function ownerOf(pod: PodRecord): string {
   return pod.owner.kind === 'ReplicaSet' ? pod.owner.name.replace(/-[a-z0-9]+$/, '') : pod.owner.name;
 }
 /** Pods that the cluster needs for itself: they are drawn quietly. */
-export const isSystem = (pod: PodRecord) => pod.namespace === 'kube-system' || pod.namespace.startsWith('calico');
+export const isSystem = (pod: PodRecord) => /^(kube-system$|gmp-system$|gke-managed-|calico)/.test(pod.namespace);
 const colours = 6;
 const known = new Map<string, number>();
 /** Owners get their colours in the order in which they appear. Each ReplicaSet has its own, so a rollout shows old and new pods. */

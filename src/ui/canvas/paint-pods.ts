@@ -9,12 +9,12 @@ import { slotRect, type PodGrid } from './pod-grid.ts';
  * Above this many pods in the cluster, marks are painted instead of being elements. Pods with names always are elements: there is no room
  * for many.
  */
-const maxElements = 150;
+const maxElements = 80;
 export function isCrowded(scene: SceneState): boolean {
   return scene.pods.size > maxElements;
 }
 export function isPainted(crowded: boolean, grid: PodGrid): boolean {
-  return grid.mode === 'dot' || grid.mode === 'field' || (crowded && grid.mode === 'mark');
+  return grid.mode === 'dot' || grid.mode === 'field' || (crowded && (grid.mode === 'mark' || grid.mode === 'chip'));
 }
 
 const names = [

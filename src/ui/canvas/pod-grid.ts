@@ -1,8 +1,7 @@
-// How the pods of one machine share its area: as tiles while they are few, then lower, then as marks, then as a field. Slots decide the
-// place.
+// Divides a machine's area among its pods. As they grow in number they become tiles, chips with the owner's name, marks, and a field.
 import type { Rect } from './layout.ts';
 
-export type PodMode = 'tile' | 'low' | 'mark' | 'dot' | 'field';
+export type PodMode = 'tile' | 'low' | 'chip' | 'mark' | 'dot' | 'field';
 export interface PodGrid {
   readonly mode: PodMode;
   readonly columns: number;
@@ -17,6 +16,7 @@ const modes: readonly { readonly mode: PodMode; readonly width: number; readonly
   { mode: 'tile', width: 97, height: 83, space: 9 },
   { mode: 'tile', width: 97, height: 56, space: 9 },
   { mode: 'low', width: 97, height: 41, space: 9 },
+  { mode: 'chip', width: 52, height: 26, space: 4 },
   { mode: 'mark', width: 26, height: 26, space: 4 },
   { mode: 'dot', width: 13, height: 13, space: 2 },
   { mode: 'dot', width: 9.5, height: 9.5, space: 1.5 },
@@ -29,7 +29,7 @@ export function gridFor(area: Pick<Rect, 'w' | 'h'>, slots: number): PodGrid {
     const columns = Math.max(1, Math.floor((area.w + space) / width));
     const capacity = columns * Math.floor((area.h + space) / height);
     // Tiles share the spare width: their names need it.
-    const cellWidth = mode === 'tile' || mode === 'low' ? Math.min(128, Math.floor((area.w + space) / columns)) : width;
+    const cellWidth = mode === 'tile' || mode === 'low' || mode === 'chip' ? Math.min(128, Math.floor((area.w + space) / columns)) : width;
     if (area.w + space < width && mode !== 'field') continue;
     if ((slots <= capacity && capacity > 0) || mode === 'field')
       return { mode, columns, cellWidth, cellHeight: height, space, capacity: Math.max(columns, capacity) };
