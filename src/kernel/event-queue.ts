@@ -76,6 +76,11 @@ export class EventQueue {
 
   /** Takes the next event due up to `untilMs`, moving time to it; undefined when there is none. */
   take(untilMs: number): ScheduledEvent | undefined {
+    // The common case: a task was woken, and no timer is due.
+    if (this.length > 0 && this.nowMs <= untilMs && (this.heap[0]?.atMs ?? Infinity) > this.nowMs) {
+      const woken = this.shift();
+      if (!woken.dead) return woken;
+    }
     const at = this.peekMs();
     if (at > untilMs || at === Infinity) return undefined;
     if (this.heap.length > 0 && (this.heap[0] as ScheduledEvent).atMs <= at) {

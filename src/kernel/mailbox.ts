@@ -41,8 +41,8 @@ export class SimMailbox<T> implements Mailbox<T> {
     const cause = this.causes[this.head] as number;
     this.head++;
     if (this.head === this.items.length) {
-      this.items.length = 0;
-      this.causes.length = 0;
+      this.items = [];
+      this.causes = [];
       this.head = 0;
     } else if (this.head > 256 && this.head * 2 > this.items.length) {
       this.items = this.items.slice(this.head);

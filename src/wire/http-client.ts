@@ -116,7 +116,9 @@ export class HttpClient {
 
   /** Sends a request and waits for its whole response. Throws NetworkError. */
   *call(request: RequestCall, options: CallOptions = {}): Task<HttpResponse> {
-    const { link, id, exchange } = yield* this.start(request, options, false);
+    const link = this.usableLink() ?? (yield* this.connect(options));
+    const id = link.next;
+    const exchange = this.start(link, request, options, false);
     try {
       yield* this.awaitAnswer(link, id, exchange, options);
     } finally {
@@ -142,7 +144,9 @@ export class HttpClient {
 
   /** Sends a request and returns its stream as soon as the response's head is there. Throws NetworkError. */
   *open(request: RequestCall, options: CallOptions = {}): Task<HttpStream> {
-    const { link, id, exchange } = yield* this.start(request, options, true);
+    const link = this.usableLink() ?? (yield* this.connect(options));
+    const id = link.next;
+    const exchange = this.start(link, request, options, true);
     try {
       yield* this.awaitAnswer(link, id, exchange, options);
     } finally {
@@ -163,8 +167,12 @@ export class HttpClient {
     link?.connection.close();
   }
 
-  private *start(request: RequestCall, options: CallOptions, open: boolean): Task<{ link: Link; id: number; exchange: Exchange }> {
-    const link = this.link !== undefined && this.link.connection.open && !this.link.draining ? this.link : yield* this.connect(options);
+  private usableLink(): Link | undefined {
+    const { link } = this;
+    return link !== undefined && link.connection.open && !link.draining ? link : undefined;
+  }
+
+  private start(link: Link, request: RequestCall, options: CallOptions, open: boolean): Exchange {
     const id = link.next;
     link.next += 2;
     const exchange = new Exchange();
@@ -184,7 +192,7 @@ export class HttpClient {
       options.note ?? `${request.method} ${request.path}`,
       options.family,
     );
-    return { link, id, exchange };
+    return exchange;
   }
 
   private *awaitAnswer(link: Link, id: number, exchange: Exchange, options: CallOptions): Task<void> {
@@ -215,7 +223,8 @@ export class HttpClient {
   private *connect(options: CallOptions): Task<Link> {
     for (;;) {
       if (this.closed) throw new NetworkError('ECONNRESET', 'http: client is closed');
-      if (this.link !== undefined && this.link.connection.open && !this.link.draining) return this.link;
+      const link = this.usableLink();
+      if (link !== undefined) return link;
       const dialling = this.dialling;
       if (dialling === undefined) break;
       yield { arm: (waiter) => void dialling.waiters.add(waiter), disarm: (waiter) => void dialling.waiters.delete(waiter) };

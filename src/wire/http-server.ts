@@ -84,7 +84,7 @@ function* serveConnection(
         options.onHandshakeError?.(connection.remote, accepted.problem ?? 'EOF');
         return;
       }
-      if (accepted.certificate !== undefined) peer = { ...peer, certificate: accepted.certificate };
+      if (accepted.certificate !== undefined) peer = { remote: peer.remote, local: peer.local, certificate: accepted.certificate };
     }
     for (;;) {
       const frame = (yield* connection.receive()) as HttpFrame | string | undefined;
@@ -129,24 +129,24 @@ function* serveConnection(
 
 /** Answers a request typed as text. For a streaming response it returns only the head. */
 function* answerTyped(host: Host, handler: Handler, request: HttpRequest, peer: Peer): Task<HttpResponse> {
-  const reply = yield* runHandler(host, handler, request, peer);
-  return 'run' in reply ? reply.response : reply;
+  try {
+    const reply = yield* handler(request, peer);
+    return 'run' in reply ? reply.response : reply;
+  } catch (error) {
+    return recover(host, peer, error);
+  }
 }
 
 /** As net/http recovers from a panic in a handler; the message says where. */
-function* runHandler(host: Host, handler: Handler, request: HttpRequest, peer: Peer): Task<HttpResponse | StreamReply> {
-  try {
-    return yield* handler(request, peer);
-  } catch (error) {
-    if (error instanceof AssertionFailure) throw error;
-    host.output.error(`http: panic serving ${peer.remote}: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`);
-    const cause = error instanceof Error ? error.message : String(error);
-    return {
-      status: 500,
-      headers: { 'content-type': 'text/plain' },
-      body: `This request caused apiserver to panic. Look in the logs for details: ${cause}\n`,
-    };
-  }
+function recover(host: Host, peer: Peer, error: unknown): HttpResponse {
+  if (error instanceof AssertionFailure) throw error;
+  host.output.error(`http: panic serving ${peer.remote}: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`);
+  const cause = error instanceof Error ? error.message : String(error);
+  return {
+    status: 500,
+    headers: { 'content-type': 'text/plain' },
+    body: `This request caused apiserver to panic. Look in the logs for details: ${cause}\n`,
+  };
 }
 
 function* serveRequest(
@@ -159,7 +159,12 @@ function* serveRequest(
   streams: Map<number, ServerStream>,
 ): Task<void> {
   const id = frame.stream;
-  const reply = yield* runHandler(host, handler, frame.request, peer);
+  let reply: HttpResponse | StreamReply;
+  try {
+    reply = yield* handler(frame.request, peer);
+  } catch (error) {
+    reply = recover(host, peer, error);
+  }
   if (!('run' in reply)) {
     connection.send(
       { kind: 'response', stream: id, response: reply, open: false } satisfies HttpFrame,
@@ -213,8 +218,8 @@ class ServerStream implements HttpStream {
     this.runner?.cancel();
   }
 
-  *receive(timeoutMs?: number): Task<unknown> {
-    return yield* this.inbox.take(timeoutMs);
+  receive(timeoutMs?: number): Task<unknown> {
+    return this.inbox.take(timeoutMs);
   }
 
   send(data: unknown, note?: string): void {

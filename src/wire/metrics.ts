@@ -33,8 +33,8 @@ export class Histogram {
   }
 
   observe(value: number, key = ''): void {
-    const found = this.measured.get(key) ?? { counts: [], sum: 0 };
-    this.measured.set(key, found);
+    let found = this.measured.get(key);
+    if (found === undefined) this.measured.set(key, (found = { counts: [], sum: 0 }));
     let at = 0;
     while (value > this.boundOf(at)) at++;
     found.counts[at] = (found.counts[at] ?? 0) + 1;

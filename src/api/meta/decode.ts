@@ -1,5 +1,6 @@
 // Received JSON against the structure: wrong types in Go's words, unknown fields, and the value as Kubernetes would hold it
 // (unknown fields, nulls and zero values that Go leaves out are gone, quantities are canonical). Nothing is copied that does not change.
+import { IdentityCache } from './memoize.ts';
 import { decodeBase64Bytes } from './base64.ts';
 import { canonicalQuantity, quantityFormatProblem, quantityProblem } from './quantity.ts';
 import { definitionOf, type Definition, type Field, type Shape } from './structure.ts';
@@ -26,7 +27,7 @@ class DecodeProblem extends Error {}
 export function decodeObject<T>(value: unknown, definition: string): Decoded<T> {
   const pass: Pass = { strict: [], error: undefined };
   try {
-    const object = readStruct(value, definition.replace('io.k8s.api.', ''), '', '', undefined, pass);
+    const object = readStruct(value, definition.replace('io.k8s.api.', ''), undefined, pass);
     return { object: (object ?? {}) as T, strict: pass.strict, ...(pass.error === undefined ? {} : { error: pass.error }) };
   } catch (problem) {
     if (problem instanceof DecodeProblem) return { object: value as T, strict: pass.strict, error: problem.message };
@@ -68,25 +69,41 @@ function goTypeName(shape: Shape): string {
   return scalarGoNames[shape.kind] ?? 'string';
 }
 
+/** The way to a value. It becomes text only for an error. */
 interface Place {
-  /** Go name of the struct that has the field. */
-  readonly struct: string;
-  /** `spec.containers.image`: without indexes, as Go tells it. */
-  readonly goPath: string;
-  /** Definition and field: `core.v1.Container.image`. */
-  readonly fact: string;
+  readonly parent: Place | undefined;
+  /** A field's name, a map's key or a list's index. */
+  readonly step: string | number;
+  /** For a field: the definition of its struct. */
+  readonly definition: string | undefined;
+}
+
+const stepsTo = (place: Place | undefined): readonly Place[] => (place === undefined ? [] : [...stepsTo(place.parent), place]);
+const structName = (definition: string): string => definition.slice(definition.lastIndexOf('.') + 1);
+
+/** `spec.containers[0].image` */
+function pathOf(place: Place): string {
+  const steps = stepsTo(place).map(({ step }) => (typeof step === 'number' ? `[${step}]` : `.${step}`));
+  return steps.join('').slice(1);
+}
+
+/** The innermost field, as Go names it (`Container.spec.containers.image`) and as the facts do (`core.v1.Container.image`). */
+function fieldAt(place: Place | undefined): { readonly goName: string; readonly fact: string } {
+  const fields = stepsTo(place).filter((each) => each.definition !== undefined);
+  const { definition = '', step = '' } = fields.at(-1) ?? {};
+  return { goName: [structName(definition), ...fields.map((each) => each.step)].join('.'), fact: `${definition}.${step}` };
 }
 
 function wrongType(value: unknown, shape: Shape, place: Place | undefined, pass: Pass): typeof dropped {
   if (pass.error === undefined) {
     const what = jsonKind(value);
     const type =
-      goTypeFacts[place?.fact ?? ''] !== undefined && shape.kind === 'string' ? goTypeFacts[place?.fact ?? ''] : goTypeName(shape);
+      goTypeFacts[fieldAt(place).fact] !== undefined && shape.kind === 'string' ? goTypeFacts[fieldAt(place).fact] : goTypeName(shape);
     const number = what === 'number' && (shape.kind === 'int32' || shape.kind === 'int64') ? `number ${String(value)}` : what;
     pass.error =
       place === undefined
         ? `json: cannot unmarshal ${number} into Go value of type ${type}`
-        : `json: cannot unmarshal ${number} into Go struct field ${place.struct}.${place.goPath} of type ${type}`;
+        : `json: cannot unmarshal ${number} into Go struct field ${fieldAt(place).goName} of type ${type}`;
   }
   return dropped;
 }
@@ -95,7 +112,7 @@ function wrongType(value: unknown, shape: Shape, place: Place | undefined, pass:
  * Values that already decoded without changes, with their definition. Objects are immutable, so shared parts (a template of a thousand
  * pods, the unchanged parts of a patched object) are checked only once.
  */
-const alreadyDecoded = new WeakMap<object, string>();
+const alreadyDecoded = new IdentityCache<string>();
 /** Copies the fields before `end`. This avoids `delete`, which turns an object into a slow, larger dictionary in V8. */
 function partBefore(end: string, object: Readonly<Record<string, unknown>>): Record<string, unknown> {
   const part: Record<string, unknown> = {};
@@ -121,7 +138,7 @@ function alwaysWrittenFields(definition: Definition, of: string): readonly Field
   if (found === undefined) {
     found = [...definition.fields.values()].filter(
       ({ name, required, pointer, shape }) =>
-        alwaysWrittenNames.has(`${of.slice(of.lastIndexOf('.') + 1)}.${name}`) ||
+        alwaysWrittenNames.has(`${structName(of)}.${name}`) ||
         (required && !pointer && (shape.kind in zeros || (shape.kind === 'struct' && shape.definition !== 'meta.v1.LabelSelector'))),
     );
     alwaysWrittenCache.set(of, found);
@@ -131,20 +148,19 @@ function alwaysWrittenFields(definition: Definition, of: string): readonly Field
 /** The value of an unset field. */
 const zeroOf = ({ shape, pointer }: Field): unknown => {
   if (pointer) return null;
-  if (shape.kind === 'struct') return readStruct({}, shape.definition, '', '', undefined, { strict: [], error: undefined });
+  if (shape.kind === 'struct') return readStruct({}, shape.definition, undefined, { strict: [], error: undefined });
   return zeros[shape.kind] ?? null;
 };
 /** Smaller structs are faster to decode again than to look up. */
 const minRemembered = 4;
 
-function readStruct(value: unknown, definitionName: string, path: string, goPath: string, place: Place | undefined, pass: Pass): unknown {
+function readStruct(value: unknown, definitionName: string, place: Place | undefined, pass: Pass): unknown {
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     return wrongType(value, { kind: 'struct', definition: definitionName }, place, pass);
   if (alreadyDecoded.get(value) === definitionName) return value;
   const problems = pass.strict.length;
   const definition = definitionOf(definitionName);
   const source = value as Readonly<Record<string, unknown>>;
-  const struct = definitionName.slice(definitionName.lastIndexOf('.') + 1);
   let changed: Record<string, unknown> | undefined;
   let fewer: Record<string, unknown> | undefined;
   let fields = 0;
@@ -152,20 +168,12 @@ function readStruct(value: unknown, definitionName: string, path: string, goPath
     fields++;
     const field = definition.fields.get(key);
     if (field === undefined) {
-      pass.strict.push(`unknown field "${path === '' ? key : `${path}.${key}`}"`);
+      pass.strict.push(`unknown field "${pathOf({ parent: place, step: key, definition: definitionName })}"`);
       fewer ??= partBefore(key, changed ?? source);
       continue;
     }
     const old = source[key];
-    const read = readField(
-      old,
-      field,
-      definitionName,
-      struct,
-      path === '' ? key : `${path}.${key}`,
-      goPath === '' ? key : `${goPath}.${key}`,
-      pass,
-    );
+    const read = readField(old, field, definitionName, place, pass);
     if (read === dropped) fewer ??= partBefore(key, changed ?? source);
     else if (fewer !== undefined) fewer[key] = read;
     else if (read !== old) {
@@ -177,18 +185,19 @@ function readStruct(value: unknown, definitionName: string, path: string, goPath
     if ((source[field.name] ?? undefined) === undefined && !(source[field.name] === null && zeroOf(field) === null))
       fewer = { ...(fewer ?? changed ?? source), [field.name]: zeroOf(field) };
   if (fewer !== undefined || changed !== undefined) return fewer ?? changed;
-  if (fields >= minRemembered && pass.error === undefined && pass.strict.length === problems) alreadyDecoded.set(source, definitionName);
+  if (place !== undefined && fields >= minRemembered && pass.error === undefined && pass.strict.length === problems)
+    alreadyDecoded.set(source, definitionName);
   return source;
 }
 
-function readField(value: unknown, field: Field, definition: string, struct: string, path: string, goPath: string, pass: Pass): unknown {
+function readField(value: unknown, field: Field, definition: string, parent: Place | undefined, pass: Pass): unknown {
   if (value === null || value === undefined)
-    return value === null && alwaysWrittenNames.has(`${struct}.${field.name}`) && zeroOf(field) === null ? null : dropped;
+    return value === null && alwaysWrittenNames.has(`${structName(definition)}.${field.name}`) && zeroOf(field) === null ? null : dropped;
   const shape = field.shape;
   // The common case first: a text that stays.
   if (shape.kind === 'string' && typeof value === 'string') return value === '' && !field.required && !field.pointer ? dropped : value;
-  const place: Place = { struct, goPath, fact: `${definition}.${field.name}` };
-  const read = readValue(value, shape, path, goPath, place, pass);
+  const place: Place = { parent, step: field.name, definition };
+  const read = readValue(value, shape, place, pass);
   if (field.required || field.pointer || read === dropped) return read;
   return isZero(read, shape) ? dropped : read;
 }
@@ -215,14 +224,14 @@ function isZero(value: unknown, shape: Shape): boolean {
   }
 }
 
-function readValue(value: unknown, shape: Shape, path: string, goPath: string, place: Place | undefined, pass: Pass): unknown {
+function readValue(value: unknown, shape: Shape, place: Place | undefined, pass: Pass): unknown {
   switch (shape.kind) {
     case 'struct':
-      return readStruct(value, shape.definition, path, goPath, place, pass);
+      return readStruct(value, shape.definition, place, pass);
     case 'list':
-      return readList(value, shape, path, goPath, place, pass);
+      return readList(value, shape, place, pass);
     case 'map':
-      return readMap(value, shape, path, goPath, place, pass);
+      return readMap(value, shape, place, pass);
     case 'string':
       return typeof value === 'string' ? value : wrongType(value, shape, place, pass);
     case 'boolean':
@@ -248,8 +257,14 @@ function readValue(value: unknown, shape: Shape, path: string, goPath: string, p
       );
     default:
       // The structure calls these any: they are schemas again, or something else (true, a list).
-      if (place !== undefined && schemasInside.has(place.fact) && typeof value === 'object' && value !== null && !Array.isArray(value))
-        return readStruct(value, 'apiextensions.v1.JSONSchemaProps', path, goPath, place, pass);
+      if (
+        place !== undefined &&
+        schemasInside.has(fieldAt(place).fact) &&
+        typeof value === 'object' &&
+        value !== null &&
+        !Array.isArray(value)
+      )
+        return readStruct(value, 'apiextensions.v1.JSONSchemaProps', place, pass);
       return value;
   }
 }
@@ -259,8 +274,7 @@ const schemasInside = new Set(['apiextensions.v1.JSONSchemaProps.items', 'apiext
 function readInteger(value: unknown, shape: Shape, place: Place | undefined, pass: Pass): unknown {
   if (typeof value !== 'number') {
     if (pass.error === undefined && place !== undefined) {
-      pass.error =
-        `json: cannot unmarshal ${jsonKind(value)} into Go struct field ` + `${place.struct}.${place.goPath} of type ${goTypeName(shape)}`;
+      pass.error = `json: cannot unmarshal ${jsonKind(value)} into Go struct field ${fieldAt(place).goName} of type ${goTypeName(shape)}`;
     }
     return dropped;
   }
@@ -271,8 +285,7 @@ function readInteger(value: unknown, shape: Shape, place: Place | undefined, pas
 function readList(
   value: unknown,
   shape: Shape & { kind: 'list' },
-  path: string,
-  goPath: string,
+
   place: Place | undefined,
   pass: Pass,
 ): unknown {
@@ -280,7 +293,8 @@ function readList(
   let changed: unknown[] | undefined;
   for (let index = 0; index < value.length; index++) {
     const old: unknown = value[index];
-    const read = old === null ? emptyItem(shape.items) : readValue(old, shape.items, `${path}[${index}]`, goPath, place, pass);
+    const read =
+      old === null ? emptyItem(shape.items) : readValue(old, shape.items, { parent: place, step: index, definition: undefined }, pass);
     if (read === old) continue;
     changed ??= [...(value as unknown[])];
     changed[index] = read === dropped ? null : read;
@@ -296,8 +310,7 @@ function emptyItem(shape: Shape): unknown {
 function readMap(
   value: unknown,
   shape: Shape & { kind: 'map' },
-  path: string,
-  goPath: string,
+
   place: Place | undefined,
   pass: Pass,
 ): unknown {
@@ -308,7 +321,8 @@ function readMap(
   for (const key in source) {
     const old = source[key];
     if (shape.values.kind === 'string' && typeof old === 'string') continue;
-    const read = old === null ? emptyItem(shape.values) : readValue(old, shape.values, `${path}.${key}`, goPath, place, pass);
+    const read =
+      old === null ? emptyItem(shape.values) : readValue(old, shape.values, { parent: place, step: key, definition: undefined }, pass);
     if (read === old) continue;
     changed ??= { ...source };
     if (read === dropped || read === null) {

@@ -1,4 +1,5 @@
 // RFC 3339 times from and to milliseconds since 1970, without Date: simulated code has no wall clock. Also the durations people read.
+import { memoize } from './memoize.ts';
 
 const dayMs = 86_400_000;
 
@@ -55,24 +56,15 @@ export function fromCivil(year: number, month: number, day: number, hour = 0, mi
 
 const twoDigits = (n: number): string => (n < 10 ? `0${n}` : `${n}`);
 
-let lastDay = Number.NaN;
-let lastDate = '';
-/** The date part is remembered: nearly all times of a run fall on the same day. A pure function all the same. */
-function dateOf(day: number): string {
-  if (day !== lastDay) {
-    const civil = civilTime(day * dayMs);
-    lastDate = `${String(civil.year).padStart(4, '0')}-${twoDigits(civil.month)}-${twoDigits(civil.day)}`;
-    lastDay = day;
-  }
-  return lastDate;
-}
+/** Objects of the same second share one text. */
+const formatSecond = memoize((seconds: number): string => {
+  const { year, month, day, hour, minute, second } = civilTime(seconds * 1000);
+  return [`${String(year).padStart(4, '0')}-${two(month)}-${two(day)}`, `${two(hour)}:${two(minute)}:${two(second)}Z`].join('T');
+});
 
 /** metav1.Time: `2026-05-01T10:00:00Z`; parts of a second are dropped. */
 export function formatTime(ms: number): string {
-  const seconds = Math.floor(ms / 1000);
-  const day = Math.floor(seconds / 86_400);
-  const rest = seconds - day * 86_400;
-  return `${dateOf(day)}T${twoDigits(Math.floor(rest / 3600))}:${twoDigits(Math.floor(rest / 60) % 60)}:${twoDigits(rest % 60)}Z`;
+  return formatSecond(Math.floor(ms / 1000));
 }
 
 /** metav1.MicroTime: `2026-05-01T10:00:00.000000Z`. */
@@ -91,18 +83,11 @@ export function formatNanoTime(ms: number): string {
 const rfc3339 = /^(\d{4})-(\d\d)-(\d\d)[Tt](\d\d):(\d\d):(\d\d)(\.\d+)?([Zz]|[+-]\d\d:\d\d)$/;
 const daysOfMonth = [31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
 
-const parsed = new Map<string, number | undefined>();
-const parsedLimit = 1024;
+const readCachedTime = memoize(readTime);
 
 /** Milliseconds since 1970 of an RFC 3339 time (parts of a millisecond kept), undefined if invalid. Recent results are cached. */
 export function parseTime(text: string | undefined | null): number | undefined {
-  if (typeof text !== 'string') return undefined;
-  const known = parsed.get(text);
-  if (known !== undefined) return known;
-  const ms = readTime(text);
-  if (parsed.size >= parsedLimit) parsed.clear();
-  parsed.set(text, ms);
-  return ms;
+  return typeof text === 'string' ? readCachedTime(text) : undefined;
 }
 
 function readTime(text: string): number | undefined {

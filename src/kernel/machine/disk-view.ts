@@ -12,6 +12,12 @@ function moved(path: string, from: string, to: string): string {
   return rest === '' || rest === '/' ? to : to + rest;
 }
 
+function normaliseMount(mount: Mount): Mount {
+  const path = normalisePath(mount.path);
+  const source = normalisePath(mount.source);
+  return path === mount.path && source === mount.source ? mount : { ...mount, path, source };
+}
+
 /** A process's view of the disk, through its root folder and mounts. */
 export class DiskView implements Disk {
   private readonly disk: MachineDisk;
@@ -31,9 +37,7 @@ export class DiskView implements Disk {
     this.root = normalisePath(root);
     this.isRootReadOnly = readOnlyRoot;
     this.user = user;
-    this.mounts = mounts
-      .map((mount) => ({ ...mount, path: normalisePath(mount.path), source: normalisePath(mount.source) }))
-      .sort((a, b) => b.path.length - a.path.length);
+    this.mounts = mounts.map(normaliseMount).sort((a, b) => b.path.length - a.path.length);
     this.owner = owner;
   }
 
@@ -58,7 +62,7 @@ export class DiskView implements Disk {
     const place = this.place(path);
     if (place.readOnly) throw new Error(`open ${path}: read-only file system`);
     // Creating or removing a file needs write permission on its folder.
-    if (!this.may(2, more && this.disk.exists(place.path) ? place.path : parentOf(place.path)))
+    if (this.user !== undefined && !this.may(2, more && this.disk.exists(place.path) ? place.path : parentOf(place.path)))
       throw new Error(`open ${path}: permission denied`);
     if (more && !this.disk.hasRoom(place.path)) throw new DiskFull('write', path);
     return place.path;

@@ -135,11 +135,8 @@ export class MachineDisk {
   list(folder: string): readonly string[] {
     const all = this.paths();
     if (folder === '/') return all.slice();
-    const prefix = folder + '/';
-    const low = placeOf(all, prefix);
-    let end = low;
-    while (end < all.length && (all[end] as string).startsWith(prefix)) end++;
-    return all.slice(low, end);
+    // `0` is the character after `/`.
+    return all.slice(placeOf(all, `${folder}/`), placeOf(all, `${folder}0`));
   }
 
   private log(path: string): LogFile {
@@ -217,12 +214,7 @@ export class MachineDisk {
     // A file has nothing below it.
     if (this.dirty.size === 0 || this.files.has(path)) return none;
     if (path === '/') return [...this.dirty];
-    const found: string[] = [];
-    const all = this.paths();
-    const prefix = path + '/';
-    for (let i = placeOf(all, prefix); i < all.length && (all[i] as string).startsWith(prefix); i++)
-      if (this.dirty.has(all[i] as string)) found.push(all[i] as string);
-    return found;
+    return this.list(path).filter((each) => this.dirty.has(each));
   }
 
   private settleLog(path: string, file: LogFile, length: number): void {

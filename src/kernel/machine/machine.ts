@@ -159,7 +159,7 @@ export class SimMachine implements Machine, RoutedMachine {
 
   end(process: SimProcess, how: Omit<ExitStatus, 'finishedMs'>): void {
     if (process.exit !== undefined) return;
-    const status: ExitStatus = { ...how, finishedMs: this.world.queue.nowMs };
+    const status: ExitStatus = { finishedMs: this.world.queue.nowMs, ...how };
     this.world.runner.dropAll(process);
     this.table.delete(process.pid);
     this.names.delete(process.name);

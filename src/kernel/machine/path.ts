@@ -19,7 +19,7 @@ function makeNormal(path: string): string {
 }
 
 export function isUnder(path: string, folder: string): boolean {
-  return folder === '/' || path === folder || (path.startsWith(folder) && path[folder.length] === '/');
+  return folder === '/' || path === folder || (path.length > folder.length && path[folder.length] === '/' && path.startsWith(folder));
 }
 
 export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/'));

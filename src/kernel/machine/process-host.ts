@@ -60,7 +60,8 @@ function inheritedOptions(parent: SpawnOptions): Omit<SpawnOptions, 'program'> {
 }
 
 abstract class Part {
-  protected readonly process: SimProcess;
+  /** Uses `declare`, as `WaitOnce` does. */
+  declare protected readonly process: SimProcess;
   constructor(process: SimProcess) {
     this.process = process;
   }

@@ -273,9 +273,11 @@ export class Fabric implements SocketServices, RouteWorld {
     const server = listener.holder as SimProcess;
     const unix = options.address.startsWith('unix:');
     const client = unix ? options.source : `${options.source}:${this.ephemeral()}`;
-    const common = { transport: options.transport, family: options.family, path: options.path };
+    const { transport, family, path } = options;
     const near = new Socket(this, {
-      ...common,
+      transport,
+      family,
+      path,
       id,
       local: client,
       remote: options.address,
@@ -284,7 +286,9 @@ export class Fabric implements SocketServices, RouteWorld {
       bootId: process.machine.bootId,
     });
     const far = new Socket(this, {
-      ...common,
+      transport,
+      family,
+      path,
       id: id + 1,
       local: options.target,
       remote: client,

@@ -1,4 +1,5 @@
 // The CNI plugin that containerd runs for each sandbox: gives it an address of the node's pod CIDR, or takes it back.
+import { memoize } from '../../api/meta/memoize.ts';
 import type { Host, PrivilegedHost, Program } from '../../kernel/host.ts';
 import { parseIpv4 } from '../../kernel/network/cidr.ts';
 import type { CniResult } from '../../wire/cni.ts';
@@ -13,10 +14,12 @@ interface PluginConfig {
   readonly nodename_file?: string;
 }
 
+const parseConfig = memoize((text: string) => JSON.parse(text) as PluginConfig);
+
 export const cniCalico: Program = {
   name: 'cni-calico',
   *main(host: Host) {
-    const config = JSON.parse(host.env['CNI_CONFIG'] ?? '{}') as PluginConfig;
+    const config = parseConfig(host.env['CNI_CONFIG'] ?? '{}');
     const path = `/var/lib/cni/networks/${config.name ?? 'k8s-pod-network'}`;
     const store = (host.disk.read(path) as AddressStore | undefined) ?? { last: 0, taken: {} };
     const containerId = host.env['CNI_CONTAINERID'] ?? '';

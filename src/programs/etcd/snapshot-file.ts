@@ -18,7 +18,13 @@ export interface SavedSnapshot {
 }
 
 export function writeSnapshot(snapshot: Snapshot): SnapFile {
-  return { crc: weigh(snapshot).crc, snapshot };
+  // Few snapshots are ever read, so the checksum is computed on demand. It is that of the original, even if the file rots.
+  return {
+    get crc() {
+      return weigh(snapshot).crc;
+    },
+    snapshot,
+  };
 }
 
 /** Returns undefined if the file is corrupt. */

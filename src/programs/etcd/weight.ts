@@ -1,5 +1,5 @@
-// Computes a value's size and checksum in one walk. Values are never changed, so each object is walked once in its life, however many
-// members keep it.
+// Computes a value's size and checksum in one walk. Values are never changed, so all members share the recent results.
+import { IdentityCache } from '../../api/meta/memoize.ts';
 
 export interface Weight {
   /** Approximate size as JSON. */
@@ -52,7 +52,7 @@ const cachedFields: ReadonlySet<string> = new Set(['value', 'spec', 'fieldsV1', 
 /** Lists whose items are cached separately, because consecutive snapshots share them. */
 const cachedLists: ReadonlySet<string> = new Set(['versions', 'history']);
 
-const known = new WeakMap<object, Weight>();
+const known = new IdentityCache<Weight>();
 let bytes = 0;
 
 export function weigh(value: unknown): Weight {
@@ -112,7 +112,7 @@ function walkObject(crc: number, value: object): number {
   }
   let sum = mixByte(crc, 10);
   const object = value as Readonly<Record<string, unknown>>;
-  for (const key of Object.keys(object)) {
+  for (const key in object) {
     const item = object[key];
     if (item === undefined) continue;
     bytes += key.length + 4;

@@ -14,17 +14,28 @@ export interface Check {
 
 /** The results of past health checks, for /metrics/slis. */
 export class HealthRecord {
-  private readonly results = new Counter();
-  private readonly latest = new Map<string, boolean>();
+  /** By probe, then by check. */
+  private readonly results = new Map<string, Map<string, { success: number; error: number; isHealthy: boolean }>>();
 
   note(name: string, probe: string, isHealthy: boolean): void {
-    this.results.add([name, isHealthy ? 'success' : 'error', probe].join('\n'));
-    this.latest.set([name, probe].join('\n'), isHealthy);
+    let checks = this.results.get(probe);
+    if (checks === undefined) this.results.set(probe, (checks = new Map()));
+    let result = checks.get(name);
+    if (result === undefined) checks.set(name, (result = { success: 0, error: 0, isHealthy }));
+    result.isHealthy = isHealthy;
+    if (isHealthy) result.success++;
+    else result.error++;
   }
 
   families(): readonly Family[] {
     const now = new Counter();
-    for (const [key, isHealthy] of this.latest) now.add(key, isHealthy ? 1 : 0);
+    const totals = new Counter();
+    for (const [probe, checks] of this.results)
+      for (const [name, result] of checks) {
+        now.add(`${name}\n${probe}`, result.isHealthy ? 1 : 0);
+        for (const status of ['success', 'error'] as const)
+          if (result[status] > 0) totals.add(`${name}\n${status}\n${probe}`, result[status]);
+      }
     return [
       family(
         'gauge',
@@ -36,7 +47,7 @@ export class HealthRecord {
         'counter',
         'kubernetes_healthchecks_total',
         '[STABLE] The results of all health checks.',
-        this.results.samples(['name', 'status', 'type']),
+        totals.samples(['name', 'status', 'type']),
       ),
     ];
   }
@@ -49,29 +60,25 @@ export function* answerHealth(
   path: string,
   record: HealthRecord,
 ): Task<HttpResponse> {
-  const excluded = new Set(query.all('exclude'));
+  const excluded = query.all('exclude');
   const isSingle = (path.split('/')[2] ?? '') !== '';
   const chosen = !isSingle ? checks : checks.filter((check) => check.name === path.slice(which.length + 2));
   const headers = { 'content-type': 'text/plain; charset=utf-8', 'x-content-type-options': 'nosniff' };
   if (chosen.length === 0) return { status: 404, headers, body: '404 page not found\n' };
-  const lines: string[] = [];
   const failed: string[] = [];
   for (const check of chosen) {
-    if (excluded.has(check.name)) {
-      lines.push(`[+]${check.name} excluded: ok`);
-      continue;
-    }
+    if (excluded.includes(check.name)) continue;
     const outcome = check.run();
     const problem = typeof outcome === 'object' ? yield* outcome : outcome;
     record.note(check.name, which, problem === undefined);
-    if (problem === undefined) lines.push(`[+]${check.name} ok`);
-    else {
-      failed.push(check.name);
-      lines.push(`[-]${check.name} failed: reason withheld`);
-    }
+    if (problem !== undefined) failed.push(check.name);
   }
+  if (failed.length === 0 && (isSingle || query.get('verbose') === undefined)) return { status: 200, headers, body: 'ok' };
+  const lines = chosen.map(({ name }) => {
+    if (failed.includes(name)) return `[-]${name} failed: reason withheld`;
+    return excluded.includes(name) ? `[+]${name} excluded: ok` : `[+]${name} ok`;
+  });
   if (failed.length > 0) return { status: 500, headers, body: `${lines.join('\n')}\n${which} check failed\n` };
-  if (isSingle || !query.entries.some(([name]) => name === 'verbose')) return { status: 200, headers, body: 'ok' };
   return { status: 200, headers, body: `${lines.join('\n')}\n${which} check passed\n` };
 }
 

@@ -1,4 +1,5 @@
 // Parses a request's path, method and query into the attributes that authorization, admission and storage share.
+import { memoize } from '../../api/meta/memoize.ts';
 import type { HttpRequest } from '../../wire/http.ts';
 
 export interface RequestInfo {
@@ -49,9 +50,7 @@ const namespaceSubresources = new Set(['status', 'finalize']);
 
 export function parseRequestInfo(request: HttpRequest): RequestInfo {
   const query = new Query(request.query);
-  const parts = request.path.includes('%') ? request.path.split('/').map(decodeSegment) : request.path.split('/');
-  if (parts[0] === '') parts.shift();
-  if (parts.at(-1) === '') parts.pop();
+  const parts = segmentsOf(request.path);
   const other = (): RequestInfo => ({
     isResource: false,
     path: request.path,
@@ -112,6 +111,13 @@ export function parseRequestInfo(request: HttpRequest): RequestInfo {
   if (name === '' && verb === 'delete') verb = 'deletecollection';
   return { isResource: true, path: request.path, verb, group, version, namespace, resource, subresource, name, rest: tail, query };
 }
+
+const segmentsOf = memoize((path: string): readonly string[] => {
+  const parts = path.includes('%') ? path.split('/').map(decodeSegment) : path.split('/');
+  if (parts[0] === '') parts.shift();
+  if (parts.at(-1) === '') parts.pop();
+  return parts;
+});
 
 function decodeSegment(text: string): string {
   if (!text.includes('%')) return text;

@@ -1,4 +1,5 @@
 // Carrying out one probe or lifecycle hook: http, tcp, exec, grpc, sleep; with the texts that the kubelet reports.
+import { memoize } from '../../api/meta/memoize.ts';
 import type { Container, Pod } from '../../api/generated/core-v1.ts';
 import type { Task } from '../../kernel/task.ts';
 import { NetworkError } from '../../kernel/network/network-error.ts';
@@ -76,7 +77,7 @@ function* runHttp(
   const host = action.host === undefined || action.host === '' ? podAddress(kubelet, pod) : action.host;
   const scheme = (action.scheme ?? 'HTTP').toLowerCase();
   const path = (action.path ?? '/').startsWith('/') ? (action.path ?? '/') : `/${action.path}`;
-  const headers: Record<string, string> = { 'user-agent': `kube-probe/${kubelet.config.version.replace(/^v|\.\d+$/g, '')}`, accept: '*/*' };
+  const headers: Record<string, string> = { 'user-agent': userAgentOf(kubelet.config.version), accept: '*/*' };
   for (const header of action.httpHeaders ?? []) headers[header.name.toLowerCase()] = header.value;
   let url: ProbeUrl = { scheme, host, port, path };
   for (let redirects = 0; ; redirects++) {
@@ -125,11 +126,7 @@ function* get(
   headers: Readonly<Record<string, string>>,
   timeoutMs: number,
 ): Task<HttpResponse | string> {
-  const [path = '/', search] = whole.split('?');
-  const query = (search ?? '')
-    .split('&')
-    .filter((part) => part !== '')
-    .map((part) => [decode(part.split('=')[0] ?? ''), decode(part.split('=').slice(1).join('='))] as const);
+  const { path, query } = splitQuery(whole);
   const client = new HttpClient(kubelet.host, `${host}:${port}`, {
     family: 'probe',
     ...limits(timeoutMs),
@@ -144,6 +141,17 @@ function* get(
     client.close();
   }
 }
+
+const userAgentOf = memoize((version: string) => `kube-probe/${version.replace(/^v|\.\d+$/g, '')}`);
+
+const splitQuery = memoize((whole: string) => {
+  const [path = '/', search = ''] = whole.split('?');
+  const pairs = search
+    .split('&')
+    .filter((part) => part !== '')
+    .map((part) => part.split('='));
+  return { path, query: pairs.map(([name = '', ...value]) => [decode(name), decode(value.join('='))] as const) };
+});
 
 /** 0: no limit, as for hooks. */
 const limits = (timeoutMs: number): { readonly timeoutMs?: number; readonly dialTimeoutMs?: number } =>

@@ -12,16 +12,28 @@ interface Entry {
 
 /** Wraps the host so that trace events also write log lines. */
 export function withLog<T extends Host>(host: T): T {
-  const trace = Object.create(host.trace, {
-    emit: {
-      value: (event: TraceData) => {
-        const entry = describe(event as KubeletEvent);
-        if (entry !== undefined) klog(host, entry.level, entry.source, entry.message, entry.values, host.pid);
-        return host.trace.emit(event);
-      },
-    },
-  }) as Trace;
-  return { ...host, trace };
+  return { ...host, trace: new LoggingTrace(host) };
+}
+
+class LoggingTrace implements Trace {
+  readonly #host: Host;
+  constructor(host: Host) {
+    this.#host = host;
+  }
+  emit(event: TraceData): number {
+    const entry = describe(event as KubeletEvent);
+    if (entry !== undefined) klog(this.#host, entry.level, entry.source, entry.message, entry.values, this.#host.pid);
+    return this.#host.trace.emit(event);
+  }
+  get cause(): number {
+    return this.#host.trace.cause;
+  }
+  follow(cause: number): void {
+    this.#host.trace.follow(cause);
+  }
+  expose(view: string, read: () => unknown): void {
+    this.#host.trace.expose(view, read);
+  }
 }
 
 const changes = { add: 'ADD', update: 'UPDATE', delete: 'DELETE', remove: 'REMOVE' } as const;

@@ -27,6 +27,15 @@ interface Entry {
 }
 
 const syncPeriodMs = 10_000;
+const ownConditions = new Set([
+  'PodReadyToStartContainers',
+  'Initialized',
+  'Ready',
+  'ContainersReady',
+  'PodScheduled',
+  'PodResizePending',
+  'PodResizeInProgress',
+]);
 
 /** Whether the API has another status than we last worked out. */
 function differs({ served, status }: Entry): boolean {
@@ -196,20 +205,13 @@ export class StatusManager {
 
 /** Ours over the server's; conditions of others are kept as the server has them now. */
 function mergeStatus(server: PodStatus | undefined, ours: PodStatus): PodStatus {
-  const mine = new Set([
-    'PodReadyToStartContainers',
-    'Initialized',
-    'Ready',
-    'ContainersReady',
-    'PodScheduled',
-    'PodResizePending',
-    'PodResizeInProgress',
-  ]);
-  if (ours.conditions?.some(({ reason }) => reason === 'TerminationByKubelet') === true) mine.add('DisruptionTarget');
-  const own = (ours.conditions ?? []).filter((condition) => mine.has(condition.type));
-  const others = (server?.conditions ?? []).filter((condition) => !mine.has(condition.type));
+  const isEvicted = ours.conditions?.some(({ reason }) => reason === 'TerminationByKubelet') === true;
+  const isOurs = (type: string): boolean => ownConditions.has(type) || (isEvicted && type === 'DisruptionTarget');
+  const own = (ours.conditions ?? []).filter(({ type }) => isOurs(type));
+  const others = (server?.conditions ?? []).filter(({ type }) => !isOurs(type));
   const conditions = own.map((condition) => {
     const before = server?.conditions?.find((each) => each.type === condition.type);
+    if (before?.lastTransitionTime === condition.lastTransitionTime) return condition;
     return before?.lastTransitionTime !== undefined && before.status === condition.status
       ? { ...condition, lastTransitionTime: before.lastTransitionTime }
       : condition;

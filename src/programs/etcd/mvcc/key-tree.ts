@@ -36,6 +36,18 @@ export class KeyTree<T extends Keyed> {
     this.leaves.splice(at + 1, 0, leaf.splice(cut));
   }
 
+  /** Replaces the item that has the same key. */
+  replace(item: T): void {
+    this.exact.set(item.key, item);
+    const leaf = this.leaves[this.leafOf(item.key)] as T[];
+    leaf[lowerBound(leaf, item.key)] = item;
+  }
+
+  /** All items in order. */
+  all(): readonly T[] {
+    return ([] as T[]).concat(...this.leaves);
+  }
+
   remove(key: string): void {
     if (!this.exact.delete(key)) return;
     const at = this.leafOf(key);

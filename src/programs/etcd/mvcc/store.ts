@@ -8,7 +8,7 @@ import { weigh } from '../weight.ts';
 /** One key and its versions, oldest first. A version whose `version` is 0 is a tombstone. */
 interface KeyRecord {
   readonly key: string;
-  versions: KeyValue[];
+  readonly versions: KeyValue[];
 }
 
 export interface Change {
@@ -60,6 +60,8 @@ export class MvccStore {
   /** By revision, ascending, nothing at or below `compacted`. */
   private history: Revision[] = [];
   private pending: Change[] = [];
+  /** The revision of the last snapshot. It shares the records that have not changed since. */
+  private sharedRevision = 0;
   /** Total size of all versions. */
   inUseBytes = 0;
   /** The file's size: compaction leaves holes in it, which later writes fill; only defragmentation makes it smaller. */
@@ -148,20 +150,17 @@ export class MvccStore {
 
   put(key: string, value: unknown, lease: string): { readonly kv: KeyValue; readonly prev: KeyValue | undefined } {
     const revision = this.revision + 1;
-    let record = this.tree.get(key);
-    if (record === undefined) this.tree.insert((record = { key, versions: [] }));
-    const last = record.versions[record.versions.length - 1];
-    const prev = last === undefined || last.version === 0 ? undefined : last;
+    const prev = this.get(key);
     const kv: KeyValue = {
-      key,
+      // All versions share one text.
+      key: prev?.key ?? key,
       value,
       createRevision: prev?.createRevision ?? revision,
       modRevision: revision,
       version: (prev?.version ?? 0) + 1,
       lease,
     };
-    record.versions.push(kv);
-    this.grow(kv);
+    this.addVersion(kv);
     this.pending.push({ type: 'PUT', kv, prevKv: prev });
     return { kv, prev };
   }
@@ -171,8 +170,7 @@ export class MvccStore {
     const revision = this.revision + 1;
     for (const prev of doomed) {
       const tombstone: KeyValue = { key: prev.key, value: undefined, createRevision: 0, modRevision: revision, version: 0, lease: '' };
-      (this.tree.get(prev.key) as KeyRecord).versions.push(tombstone);
-      this.grow(tombstone);
+      this.addVersion(tombstone);
       this.pending.push({ type: 'DELETE', kv: tombstone, prevKv: prev });
     }
     return doomed;
@@ -181,13 +179,18 @@ export class MvccStore {
   /** Turns the pending puts and deletes into one revision. Returns undefined if there were none. */
   commit(): Revision | undefined {
     if (this.pending.length === 0) return undefined;
-    const done: Revision = { revision: ++this.revision, changes: this.pending, cause: 0 };
+    const done: Revision = { revision: ++this.revision, changes: this.pending.slice(), cause: 0 };
     this.pending = [];
     this.history.push(done);
     return done;
   }
 
-  private grow(kv: KeyValue): void {
+  private addVersion(kv: KeyValue): void {
+    const { key } = kv;
+    const versions = this.tree.get(key)?.versions;
+    if (versions === undefined) this.tree.insert({ key, versions: [kv] });
+    else if ((versions.at(-1) as KeyValue).modRevision > this.sharedRevision) versions.push(kv);
+    else this.tree.replace({ key, versions: [...versions, kv] });
     this.inUseBytes += sizeOf(kv);
     if (this.inUseBytes > this.fileBytes) this.fileBytes = this.inUseBytes;
   }
@@ -235,17 +238,14 @@ export class MvccStore {
     if (from === 0) return;
     for (let i = 0; i < from; i++) this.inUseBytes -= sizeOf(versions[i] as KeyValue);
     if (from === versions.length) this.tree.remove(key);
-    else record.versions = versions.slice(from);
+    else this.tree.replace({ key, versions: versions.slice(from) });
   }
 
   // ---------------------------------------------------------------- the whole store
 
   snapshot(): StoreSnapshot {
-    const records: { key: string; versions: readonly KeyValue[] }[] = [];
-    this.tree.walk('', undefined, (record) => {
-      records.push({ key: record.key, versions: record.versions.slice() });
-    });
-    return { revision: this.revision, compacted: this.compacted, records, history: this.history.slice() };
+    this.sharedRevision = this.writeRevision;
+    return { revision: this.revision, compacted: this.compacted, records: this.tree.all(), history: this.history.slice() };
   }
 
   restore(snapshot: StoreSnapshot): void {

@@ -26,6 +26,10 @@ export const byPrecedence = (a: FlowSchema, b: FlowSchema): number =>
 export const matchesFlow = (schema: FlowSchema, user: User, info: RequestInfo): boolean =>
   schema.spec.rules?.some((rule) => rule.subjects.some((subject) => isSubject(subject, user)) && matchesRule(rule, info)) === true;
 
+/** Whether any request of this user could match the schema. */
+export const concernsUser = (schema: FlowSchema, user: User): boolean =>
+  schema.spec.rules?.some((rule) => rule.subjects.some((subject) => isSubject(subject, user))) === true;
+
 function isSubject({ kind, user: named, group, serviceAccount }: FlowSubject, user: User): boolean {
   switch (kind) {
     case 'User':

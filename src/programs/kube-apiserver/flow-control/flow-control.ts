@@ -1,4 +1,5 @@
 // API Priority and Fairness: each request belongs to a flow, each flow to a priority level, and a level has a limited number of seats.
+import { memoizeByIdentity } from '../../../api/meta/memoize.ts';
 import type { FlowSchema } from '../../../api/generated/flowcontrol-v1.ts';
 import type { Host } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
@@ -8,7 +9,7 @@ import type { RequestInfo } from '../request-info.ts';
 import type { User } from '../stages/user.ts';
 import type { WatchCaches } from '../storage/watch-caches.ts';
 import type { StoredObject, WatchCache } from '../storage/watch-cache.ts';
-import { byPrecedence, distinguisherOf, matchesFlow } from './classify.ts';
+import { byPrecedence, concernsUser, distinguisherOf, matchesFlow } from './classify.ts';
 import { PriorityLevel, type QueueOutcome, type LevelShape } from './priority-level.ts';
 
 interface Configuration extends StoredObject {
@@ -39,7 +40,8 @@ export class FlowControl {
   private readonly schemaCache: WatchCache;
   private readonly levelCache: WatchCache;
   private generation = -1;
-  private schemas: readonly FlowSchema[] = [];
+  /** The schemas that name a user, in order of precedence. */
+  private schemasOf: (user: User) => readonly FlowSchema[] = () => [];
   private readonly levels = new Map<string, PriorityLevel>();
   /** Counts by schema, level and outcome. */
   readonly admissions = new Counter();
@@ -57,7 +59,7 @@ export class FlowControl {
   /** Waits for seats. Returns undefined, admitting the request, while there is no configuration. */
   *enter(user: User, info: RequestInfo, prefix: string | undefined): Task<FlowDecision | undefined> {
     this.refresh();
-    const schema = this.schemas.find((each) => matchesFlow(each, user, info));
+    const schema = this.schemasOf(user).find((each) => matchesFlow(each, user, info));
     const level = schema === undefined ? undefined : this.levels.get(schema.spec.priorityLevelConfiguration.name);
     if (schema === undefined || level === undefined) return undefined;
     const width = level.shape.exempt ? 1 : this.widthOf(info, prefix);
@@ -159,8 +161,9 @@ export class FlowControl {
     }
     for (const name of gone) this.levels.delete(name);
     // Skip schemas whose level does not exist. Later schemas get their requests.
-    this.schemas = (this.schemaCache.list('') as unknown as readonly FlowSchema[])
+    const schemas = (this.schemaCache.list('') as unknown as readonly FlowSchema[])
       .filter((each) => this.levels.has(each.spec.priorityLevelConfiguration.name))
       .sort(byPrecedence);
+    this.schemasOf = memoizeByIdentity((user: User) => schemas.filter((schema) => concernsUser(schema, user)));
   }
 }

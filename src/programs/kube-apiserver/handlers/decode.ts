@@ -74,7 +74,7 @@ export function decodeValue(
     if (typeof request.http.body === 'string') return request.http.body;
     return value === undefined ? '' : JSON.stringify(value);
   };
-  checkReadable(value, kind, text());
+  checkReadable(value, kind, text);
   const given = (value ?? {}) as { readonly kind?: unknown; readonly apiVersion?: unknown };
   const version = groupVersion.slice(groupVersion.indexOf('/') + 1);
   const isNamed = given.kind === kind && given.apiVersion === groupVersion;

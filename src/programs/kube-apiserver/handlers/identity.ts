@@ -38,9 +38,9 @@ export function unrecognized(kind: string, problem: string, body: string): ApiEr
 }
 
 /** Throws if Go could not read apiVersion and kind. `body` is the raw text. */
-export function checkReadable(value: unknown, kind: string, body: string): void {
+export function checkReadable(value: unknown, kind: string, body: () => string): void {
   const problem = unreadableIdentity(value);
-  if (problem !== undefined) throw unrecognized(kind, problem, body);
+  if (problem !== undefined) throw unrecognized(kind, problem, body());
 }
 
 function unreadableIdentity(value: unknown): string | undefined {

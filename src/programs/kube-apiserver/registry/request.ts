@@ -1,4 +1,5 @@
 // A request with the data that the server's stages add to it.
+import { memoize } from '../../../api/meta/memoize.ts';
 import type { HttpRequest } from '../../../wire/http.ts';
 import type { RequestInfo } from '../request-info.ts';
 import type { User } from '../stages/user.ts';
@@ -33,8 +34,9 @@ export function createApiRequest(http: HttpRequest, info: RequestInfo, user: Use
 }
 
 /** The user agent up to its first slash, limited to 128 printable characters. */
-const nameOfAgent = (agent: string): string =>
-  [...(agent.split('/')[0] as string).replace(/[\p{C}\p{Zl}\p{Zp}]/gu, '')].slice(0, 128).join('');
+const nameOfAgent = memoize((agent: string): string =>
+  [...(agent.split('/')[0] as string).replace(/[\p{C}\p{Zl}\p{Zp}]/gu, '')].slice(0, 128).join(''),
+);
 
 export interface DeleteOptions {
   readonly gracePeriodSeconds?: number;

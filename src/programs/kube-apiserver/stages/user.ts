@@ -1,4 +1,5 @@
 // The authenticated user, and the well-known users and groups.
+import { memoize } from '../../../api/meta/memoize.ts';
 export interface User {
   readonly name: string;
   readonly uid?: string;
@@ -22,10 +23,13 @@ export function nodeNameOf(user: User): string | undefined {
 }
 
 export function serviceAccountOf(userName: string): { readonly namespace: string; readonly name: string } | undefined {
-  const parts = userName.split(':');
-  if (parts.length !== 4 || parts[0] !== 'system' || parts[1] !== 'serviceaccount') return undefined;
-  return { namespace: parts[2] as string, name: parts[3] as string };
+  return userName.startsWith('system:serviceaccount:') ? parseAccount(userName) : undefined;
 }
+
+const parseAccount = memoize((userName: string) => {
+  const parts = userName.split(':');
+  return parts.length === 4 ? { namespace: parts[2] as string, name: parts[3] as string } : undefined;
+});
 
 export function serviceAccountUser(namespace: string, name: string, uid: string, extra: User['extra'] = {}): User {
   return {

@@ -112,7 +112,10 @@ export class EtcdClient {
   }
 
   private measure(operation: string, key: string, beganMs: number): void {
-    this.answered.observe((this.host.clock.nowMs() - beganMs) / 1000, `${operation}\n${key.split('/')[2] ?? ''}`);
+    const start = '/registry/'.length;
+    const end = key.indexOf('/', start);
+    const type = key.startsWith('/registry/') ? key.slice(start, end < 0 ? key.length : end) : '';
+    this.answered.observe((this.host.clock.nowMs() - beganMs) / 1000, `${operation}\n${type}`);
   }
 
   private *call(method: string, body: unknown, note: string, isRead: boolean, timeoutMs = 60_000): Task<unknown> {
