@@ -1,4 +1,5 @@
 // Declares a kind, adding the behaviour that most kinds share: metadata checks, a separate status, generation and columns.
+import { merged } from './meta/merged.ts';
 import type { Column, FieldError, KindDeclaration } from './contract.ts';
 import { definedFields } from './meta/defined-fields.ts';
 import { sameJson } from './meta/equality.ts';
@@ -122,7 +123,7 @@ export function declareKind<T extends ApiObject>(parts: KindParts<T>): KindDecla
     let next: T = object;
     if (hasStatus) {
       const status = parts.initialStatus === undefined ? {} : parts.initialStatus(object);
-      if (status !== undefined) next = { ...next, status };
+      if (status !== undefined) next = merged(next, { status });
     }
     if (counted !== false) next = withGeneration(next, 1);
     else if (next.metadata.generation !== undefined) {

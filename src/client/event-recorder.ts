@@ -78,7 +78,7 @@ class Broadcaster {
   private readonly options: EventRecorderOptions;
   private readonly known = new Map<string, SentEvent>();
   private readonly spam = new Map<string, Bucket>();
-  private readonly similar = new Map<string, { messages: Set<string>; lastMs: number }>();
+  private readonly similar = new Map<string, { messages: readonly string[]; lastMs: number }>();
   private serial = 0;
 
   constructor(host: Host, client: ApiClient, options: EventRecorderOptions) {
@@ -113,13 +113,14 @@ class Broadcaster {
     const key = keyOf(...partsOf(recorded.object), recorded.type, recorded.reason, recorded.extra.fieldPath ?? '');
     let group = this.similar.get(key);
     if (group === undefined || recorded.wallMs - group.lastMs > aggregateWindowMs) {
-      group = { messages: new Set(), lastMs: recorded.wallMs };
+      group = { messages: [], lastMs: recorded.wallMs };
       this.similar.set(key, group);
       if (this.similar.size > 4096) this.similar.delete(this.similar.keys().next().value as string);
     }
-    group.messages.add(recorded.message);
+    if (group.messages.length < aggregateAfter && !group.messages.includes(recorded.message))
+      group.messages = group.messages.concat(recorded.message);
     group.lastMs = recorded.wallMs;
-    return group.messages.size < aggregateAfter ? recorded.message : `(combined from similar events): ${recorded.message}`;
+    return group.messages.length < aggregateAfter ? recorded.message : `(combined from similar events): ${recorded.message}`;
   }
 
   private *sendCore(recorded: Recorded): Task<void> {

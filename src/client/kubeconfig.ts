@@ -1,7 +1,7 @@
 // Reads a kubeconfig file: the API server's address and the client's credentials.
 import { decodeBase64 } from '../api/meta/base64.ts';
 import { definedFields } from '../api/meta/defined-fields.ts';
-import { parseYaml } from '../api/yaml/parse-yaml.ts';
+import { parseSharedYaml } from '../api/yaml/parse-yaml.ts';
 import type { Host } from '../kernel/host.ts';
 import { decodeCertificates, decodePrivateKey } from '../wire/tls-handshake.ts';
 import type { KeyPair, TlsIdentity } from '../wire/tls.ts';
@@ -39,7 +39,7 @@ export function loadKubeconfig(host: Pick<Host, 'disk'>, path: string, context?:
 export function readKubeconfig(text: string, readFile: (path: string) => string | undefined, path = '', context?: string): Kubeconfig {
   let document: KubeconfigDocument;
   try {
-    document = (parseYaml(text) ?? {}) as KubeconfigDocument;
+    document = (parseSharedYaml(text) ?? {}) as KubeconfigDocument;
   } catch (error) {
     throw new Error(`error loading config file "${path}": ${(error as Error).message}`);
   }

@@ -1,5 +1,6 @@
 // A REST client for one API server or load balancer: paths, verbs, errors, and retries that the server asks for.
 import { definedFields } from '../api/meta/defined-fields.ts';
+import { merged } from '../api/meta/merged.ts';
 import type { ApiObject, ListOf, Status } from '../api/meta/object.ts';
 import { NetworkError } from '../kernel/network/network-error.ts';
 import type { DialOptions, TrafficClass, Host } from '../kernel/host.ts';
@@ -81,11 +82,11 @@ class RestClient implements ClosableApiClient {
     if (!target.startsWith('unix:') && !/:\d+$/.test(target)) target += secure ? ':443' : ':80';
     const keepAlive = options.keepAlive ?? defaultKeepAlive;
     this.http = new HttpClient(host, target, {
-      ...(secure ? { tls: options.tls ?? {} } : {}),
       family: options.family ?? 'client',
+      ...(secure ? { tls: options.tls ?? {} } : {}),
       keepAlive,
     });
-    const headers: Record<string, string> = { ...jsonHeaders, 'user-agent': options.userAgent ?? host.process };
+    const headers: Record<string, string> = merged(jsonHeaders, { 'user-agent': options.userAgent ?? host.process });
     if (options.token !== undefined) headers['authorization'] = `Bearer ${options.token}`;
     if (options.impersonate !== undefined) {
       headers['impersonate-user'] = options.impersonate.user;
@@ -134,7 +135,8 @@ class RestClient implements ClosableApiClient {
     options?: RequestOptions & { readonly subresource?: string },
   ): Task<T> {
     const path = resourcePath(ref, namespace, name, options?.subresource);
-    return (yield* this.request('PATCH', path, patch, { ...options, headers: { ...options?.headers, 'content-type': type } })).body as T;
+    return (yield* this.request('PATCH', path, patch, merged(options, { headers: merged(options?.headers, { 'content-type': type }) })))
+      .body as T;
   }
 
   *delete(ref: ResourceRef, namespace: string, name: string, deleteOptions?: object, options?: RequestOptions): Task<ApiObject | Status> {

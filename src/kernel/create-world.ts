@@ -194,7 +194,7 @@ export class SimWorld implements World {
 
   view(machine: string, process: string, view: string): unknown {
     try {
-      return this.machine(machine).process(process).views.get(view)?.();
+      return this.machine(machine).process(process).views?.get(view)?.();
     } catch {
       return undefined;
     }
@@ -220,7 +220,7 @@ export class SimWorld implements World {
 
   views(machine: string, process: string): readonly string[] {
     try {
-      return [...this.machine(machine).process(process).views.keys()];
+      return [...(this.machine(machine).process(process).views?.keys() ?? [])];
     } catch {
       return [];
     }

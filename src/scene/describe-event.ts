@@ -210,7 +210,7 @@ export function describeEvent(event: TraceEvent): EventDescription | undefined {
     case 'scheduler.decided': {
       if (data.node === '')
         return { stage: 'schedule', sentence: sentence('scheduler.unschedulable', { pod: data.pod, message: data.message }) };
-      const candidates = Object.keys(data.totals).length;
+      const candidates = data.feasibleCount;
       return {
         stage: 'schedule',
         sentence:

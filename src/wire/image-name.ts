@@ -1,4 +1,5 @@
 // Names of container images, normalised as docker and containerd do: `nginx` is `docker.io/library/nginx:latest`.
+import { memoize } from '../api/meta/memoize.ts';
 
 export interface ImageName {
   /** `docker.io` */
@@ -13,7 +14,9 @@ export interface ImageName {
 }
 
 /** The parsed name, or the problem in the words of distribution/reference. */
-export function parseImageName(text: string): ImageName | { readonly problem: string } {
+export const parseImageName = memoize(readImageName);
+
+function readImageName(text: string): ImageName | { readonly problem: string } {
   let rest = text;
   let digest: string | undefined;
   const at = rest.indexOf('@');

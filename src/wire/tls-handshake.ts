@@ -1,5 +1,6 @@
 // The handshake: the first messages of a connection, so that a layer 4 load balancer passes them through. Also issues certificates and
 // keeps them as PEM text. The cryptography is simulated: signing needs the private key, verifying needs the CA's public key.
+import { memoize } from '../api/meta/memoize.ts';
 import { decodeBase64, encodeBase64 } from '../api/meta/base64.ts';
 import { formatTime } from '../api/meta/time.ts';
 import { NetworkError } from '../kernel/network/network-error.ts';
@@ -36,10 +37,10 @@ export function digest(text: string): string {
   return out;
 }
 
-export function publicKeyOf(privateKey: string): string {
+export const publicKeyOf = memoize((privateKey: string): string => {
   if (isForeignKey(privateKey)) return foreignPublicKey(privateKey);
   return digest(`public key of ${privateKey}`);
-}
+});
 
 /** A signature over `content`: only a holder of the private key calls this. */
 export function sign(content: string, privateKey: string): string {

@@ -2,11 +2,13 @@
 
 const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 const codes = new Map<string, number>([...alphabet].map((letter, index) => [letter, index]));
+const maxArguments = 8192;
 
 export function encodeUtf8(text: string): number[] {
   const bytes: number[] = [];
-  for (const letter of text) {
-    let code = letter.codePointAt(0) ?? 0;
+  for (let at = 0; at < text.length; at++) {
+    let code = text.codePointAt(at) ?? 0;
+    if (code > 0xffff) at++;
     if (code >= 0xd800 && code <= 0xdfff) code = 0xfffd;
     if (code < 0x80) bytes.push(code);
     else if (code < 0x800) bytes.push(0xc0 | (code >> 6), 0x80 | (code & 63));
@@ -18,6 +20,7 @@ export function encodeUtf8(text: string): number[] {
 
 /** Each invalid byte becomes U+FFFD or, with `lossless`, a lone surrogate (U+DC80 to U+DCFF) that `bytesOf` converts back. */
 export function decodeUtf8(bytes: readonly number[], lossless = false): string {
+  if (bytes.length <= maxArguments && bytes.every((byte) => byte < 0x80)) return String.fromCharCode(...bytes);
   let text = '';
   for (let i = 0; i < bytes.length;) {
     const first = bytes[i] ?? 0;

@@ -59,7 +59,10 @@ const twoDigits = (n: number): string => (n < 10 ? `0${n}` : `${n}`);
 /** Objects of the same second share one text. */
 const formatSecond = memoize((seconds: number): string => {
   const { year, month, day, hour, minute, second } = civilTime(seconds * 1000);
-  return [`${String(year).padStart(4, '0')}-${two(month)}-${two(day)}`, `${two(hour)}:${two(minute)}:${two(second)}Z`].join('T');
+  return [
+    `${String(year).padStart(4, '0')}-${twoDigits(month)}-${twoDigits(day)}`,
+    `${twoDigits(hour)}:${twoDigits(minute)}:${twoDigits(second)}Z`,
+  ].join('T');
 });
 
 /** metav1.Time: `2026-05-01T10:00:00Z`; parts of a second are dropped. */

@@ -1,4 +1,5 @@
 // YAML text to a value, with the refusals of go-yaml and the place of every node (for editors).
+import { memoize } from '../meta/memoize.ts';
 import { resolveScalar } from './resolve.ts';
 import { Scanner } from './scanner.ts';
 import type { Mark } from './text-cursor.ts';
@@ -366,3 +367,6 @@ export function splitDocuments(text: string): { readonly text: string; readonly 
   if (last !== '') parts.push({ text: last, line: startLine });
   return parts;
 }
+
+/** Like `parseYaml`, for a file that is the same on many machines. Callers share the result and must not change it. */
+export const parseSharedYaml = memoize((text: string) => parseYaml(text), 64);

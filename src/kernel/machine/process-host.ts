@@ -146,7 +146,7 @@ class ProcessTrace extends Part implements Trace {
     if (cause !== 0) this.process.runner.cause = cause;
   }
   expose(view: string, read: () => unknown): void {
-    this.process.views.set(view, read);
+    (this.process.views ??= new Map()).set(view, read);
   }
 }
 

@@ -26,7 +26,8 @@ export class SimProcess implements Owner, SocketOwner, ProcessHandle {
   readonly parked: TaskRecord[] = [];
   readonly listeners = new Set<SimListener>();
   readonly ends = new Set<Socket>();
-  readonly views = new Map<string, () => unknown>();
+  /** Most processes have none. */
+  views: Map<string, () => unknown> | undefined;
   readonly usage: Usage = { cpuMs: 0, memoryBytes: 16 * 1024 * 1024 };
   readonly host: PrivilegedHost;
   dead = false;

@@ -7,7 +7,7 @@ export type OutputSink = (stream: 'stdout' | 'stderr', text: string) => void;
 
 export class ContainerOutput {
   readonly #host: Pick<Host, 'clock' | 'disk'>;
-  readonly #sinks = new Set<OutputSink>();
+  #sinks: readonly OutputSink[] = [];
   /** Output after the last newline. */
   readonly #partialLines: Record<'stdout' | 'stderr', string> = { stdout: '', stderr: '' };
 
@@ -40,7 +40,9 @@ export class ContainerOutput {
 
   /** Sends all further output to `sink`. Returns a function that detaches it. */
   attach(sink: OutputSink): () => void {
-    this.#sinks.add(sink);
-    return () => this.#sinks.delete(sink);
+    this.#sinks = [...this.#sinks, sink];
+    return () => {
+      this.#sinks = this.#sinks.filter((each) => each !== sink);
+    };
   }
 }

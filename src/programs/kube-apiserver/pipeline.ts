@@ -1,4 +1,5 @@
 // The stages of a request: authentication, impersonation, flow control, authorization, then the handler. Each stage traces its decision.
+import { merged } from '../../api/meta/merged.ts';
 import { readDuration } from '../../api/cel/time.ts';
 import { ApiError } from '../../client/api-error.ts';
 import type { Status } from '../../api/meta/object.ts';
@@ -175,7 +176,7 @@ export class Pipeline {
     if (extra === undefined && context.audited === undefined) return answer;
     const whole = {
       ...response,
-      headers: { ...response.headers, ...extra, ...(context.audited === undefined ? {} : { 'audit-id': context.audited.id }) },
+      headers: merged(response.headers, { ...extra, ...(context.audited === undefined ? {} : { 'audit-id': context.audited.id }) }),
     };
     return streams ? { ...answer, response: whole } : whole;
   }

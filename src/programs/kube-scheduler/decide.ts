@@ -54,9 +54,10 @@ export interface PreparedFilter {
 }
 
 export interface Scored {
-  /** plugin -> node -> weighted score */
-  readonly scores: Readonly<Record<string, Readonly<Record<string, number>>>>;
-  readonly totals: Readonly<Record<string, number>>;
+  readonly nodes: readonly NodeInfo[];
+  /** Each plugin's weighted scores, in the order of `nodes`. */
+  readonly scores: ReadonlyMap<string, readonly number[]>;
+  readonly sums: readonly number[];
   readonly best: readonly NodeInfo[];
 }
 
@@ -97,10 +98,11 @@ export function decideFeasible(pod: PodInfo, view: ClusterView, nominations: Nom
 
   const feasible: NodeInfo[] = [];
   const wanted = computeNodesToFind(nodes.length);
+  const candidates = only === undefined ? undefined : [...only].map((name) => view.cache.node(name));
   let looked = 0;
   for (let step = 0; step < nodes.length && feasible.length < wanted; step++) {
     const node = nodes[(start + step) % nodes.length];
-    if (node === undefined || (only !== undefined && !only.has(node.name))) continue;
+    if (node === undefined || candidates?.includes(node) === false) continue;
     looked = step + 1;
     const refusal = runFilters(filters, pod, node, nominations);
     if (refusal === undefined) feasible.push(node);
@@ -157,23 +159,20 @@ export function adjustFilters(
 
 export function rankNodes(pod: PodInfo, view: ClusterView, feasible: readonly NodeInfo[]): Scored {
   const sums = feasible.map(() => 0);
-  const scores: Record<string, Record<string, number>> = {};
+  const scores = new Map<string, readonly number[]>();
   for (const { name, score } of plugins) {
     if (score === undefined) continue;
     const state: unknown = score.prepare(pod, view, feasible);
     if (state === undefined) continue;
     const raw = feasible.map((node) => score.score(state, pod, node));
     score.normalize?.(state, raw, feasible);
-    const byNode: Record<string, number> = {};
     for (let index = 0; index < feasible.length; index++) {
       const weighted = (raw[index] ?? 0) * score.weight;
-      byNode[feasible[index]?.name ?? ''] = weighted;
+      raw[index] = weighted;
       sums[index] = (sums[index] ?? 0) + weighted;
     }
-    scores[name] = byNode;
+    scores.set(name, raw);
   }
   const highest = Math.max(...sums);
-  const totals: Record<string, number> = {};
-  feasible.forEach(({ name }, index) => (totals[name] = sums[index] ?? 0));
-  return { scores, totals, best: feasible.filter((_node, index) => sums[index] === highest) };
+  return { nodes: feasible, scores, sums, best: feasible.filter((_node, index) => sums[index] === highest) };
 }

@@ -16,6 +16,9 @@ export interface Decision {
   readonly uid: string;
   /** '' when no node was found. */
   readonly node: string;
+  /** The numbers of nodes that passed and failed the filters. In a large cluster the tables below list only some (explain.ts). */
+  readonly feasibleCount: number;
+  readonly refusedCount: number;
   /** node -> why not. Nodes that passed every filter are in `scores` (or are `node` itself when it was the only one). */
   readonly filters: Readonly<Record<string, NodeRefusal>>;
   /** plugin -> node -> weighted score. Empty when fewer than two nodes passed. */

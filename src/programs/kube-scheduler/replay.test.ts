@@ -2,6 +2,7 @@
 //
 // The nodes of the recording had no kubelet, so node-lifecycle tainted some of them while it ran; the files do not say which. For every pod
 // there must be ONE set of tainted nodes that explains the whole answer, and the test looks for the one nearest to that of the pod before.
+import { explainScores } from './explain.ts';
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { Node, Pod, Taint } from '../../api/generated/core-v1.ts';
@@ -56,7 +57,7 @@ function answer(info: PodInfo, view: ClusterView): Answer {
   if (outcome.feasible.length === 1)
     return { best: outcome.feasible.map(({ name }) => name), message: null, scores: undefined, totals: undefined };
   const ranked = rankNodes(info, view, outcome.feasible);
-  return { best: ranked.best.map(({ name }) => name), message: null, scores: ranked.scores, totals: ranked.totals };
+  return { best: ranked.best.map(({ name }) => name), message: null, ...explainScores(ranked, '', Infinity) };
 }
 
 function agrees(got: Answer, expected: Result): boolean {

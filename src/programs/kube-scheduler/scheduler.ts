@@ -1,4 +1,5 @@
 // The scheduling loop around decide.ts: watches the cluster, takes one pod at a time from the queue, and binds it, or says why not.
+import { explainFilters, explainScores } from './explain.ts';
 import type { Place } from '../../api/core/volume-match.ts';
 import type { Node, Pod, PodCondition } from '../../api/generated/core-v1.ts';
 import { definedFields } from '../../api/meta/defined-fields.ts';
@@ -8,7 +9,7 @@ import type { Host, Latch } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
 import { SchedulerCache, sameLabels } from './cache.ts';
 import { decideFeasible, rankNodes, type Outcome } from './decide.ts';
-import type { Decision, NodeRefusal, SchedulerEvent } from './events.ts';
+import type { Decision, SchedulerEvent } from './events.ts';
 import type { ClusterEvent, ClusterView } from './framework.ts';
 import { type SchedulerInformers, nodeChanges, controllerOf } from './informers.ts';
 import { fitMessage, postFilterMessage } from './message.ts';
@@ -265,19 +266,13 @@ export class Scheduler {
     readonly message: string;
     readonly nominated: string;
   }): number {
-    const filters: Record<string, NodeRefusal> = {};
-    for (const [name, refusal] of found.outcome.refused) filters[name] = refusal;
-    const { preFilterRefusal } = found.outcome;
-    if (preFilterRefusal !== undefined)
-      for (const { name } of this.cache.nodes()) if (filters[name] === undefined && name !== found.node) filters[name] = preFilterRefusal;
     const decision: Decision = {
       atMs: this.host.clock.nowMs(),
       pod: found.info.key,
       uid: found.info.uid,
       node: found.node,
-      filters,
-      scores: found.ranked?.scores ?? {},
-      totals: found.ranked?.totals ?? {},
+      ...explainFilters(found.outcome, this.cache.nodes()),
+      ...(found.ranked === undefined ? { scores: {}, totals: {} } : explainScores(found.ranked, found.node)),
       message: found.message,
       nominated: found.nominated,
     };

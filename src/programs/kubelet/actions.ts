@@ -1,4 +1,5 @@
 // Computes the actions that bring a pod's sandbox and containers in line with its spec, like kuberuntime's computePodActions.
+import { merged } from '../../api/meta/merged.ts';
 import type { Container, Pod } from '../../api/generated/core-v1.ts';
 import type { ContainerStatus } from '../../wire/cri.ts';
 import { containerHashLabel, latestContainer, type PodRuntime, readySandbox } from './pod-runtime.ts';
@@ -93,14 +94,13 @@ export function computePodActions(pod: Pod, runtime: PodRuntime, probes: ProbeVe
   const ephemeral = (pod.spec.ephemeralContainers ?? []).flatMap((container, index) =>
     latestContainer(runtime, container.name) === undefined ? [index] : [],
   );
-  return {
-    ...base,
+  return merged(base, {
     killPod: isOver,
     initContainersToStart: isOver ? [] : init.toStart,
     containersToStart: toStart,
     ephemeralToStart: isOver ? [] : ephemeral,
     containersToKill: isOver ? [] : toKill,
-  };
+  });
 }
 
 /** Whether the pod needs a (new) sandbox. */

@@ -1,6 +1,6 @@
 // The kubelet's settings: flags, and the KubeletConfiguration file (--config, default /var/lib/kubelet/config.yaml).
 import type { Taint } from '../../api/generated/core-v1.ts';
-import { parseYaml } from '../../api/yaml/parse-yaml.ts';
+import { parseSharedYaml } from '../../api/yaml/parse-yaml.ts';
 import type { PrivilegedHost } from '../../kernel/host.ts';
 import { parseDurationMs, parseFlags } from '../../client/flags.ts';
 import { packageVersion, imageVersion } from '../images/releases.ts';
@@ -80,7 +80,7 @@ export function readConfig(
       `failed to load kubelet config file, path: ${configFile}, error: ` +
         `failed to read kubelet config file "${configFile}", error: open ${configFile}: no such file or directory`,
     );
-  const file = ((text === undefined ? undefined : parseYaml(text)) ?? {}) as FileConfig;
+  const file = ((text === undefined ? undefined : parseSharedYaml(text)) ?? {}) as FileConfig;
   const sum = (resource: string, of: (quantity: string) => number): number =>
     [file.systemReserved, file.kubeReserved].reduce(
       (total, reserved) => total + (reserved?.[resource] === undefined ? 0 : of(reserved[resource])),

@@ -1,4 +1,5 @@
 // Builds the CRI sandbox and container configs from a pod spec.
+import { merged } from '../../api/meta/merged.ts';
 import type { Container, Pod } from '../../api/generated/core-v1.ts';
 import { definedFields, nonEmpty, omitEmpty } from '../../api/meta/defined-fields.ts';
 import { wholeValue } from '../../api/meta/quantity.ts';
@@ -33,12 +34,11 @@ export function makeSandboxConfig(kubelet: Kubelet, pod: Pod, attempt: number): 
     metadata: { name: pod.metadata.name, namespace, uid: pod.metadata.uid ?? '', attempt },
     hostname: hostNetwork ? kubelet.host.hostname : podHostname,
     hostNetwork,
-    labels: {
-      ...pod.metadata.labels,
+    labels: merged(pod.metadata.labels, {
       [podNameLabel]: pod.metadata.name,
       [podNamespaceLabel]: namespace,
       [podUidLabel]: pod.metadata.uid ?? '',
-    },
+    }),
     annotations: pod.metadata.annotations ?? {},
     ...definedFields({
       dns,

@@ -1,5 +1,6 @@
 // Starts containers of one pod, each unless it has to wait: for its back-off after a crash, its image, the Services' variables. The cause
 // becomes the container's waiting reason.
+import { merged } from '../../api/meta/merged.ts';
 import type { Container, Pod } from '../../api/generated/core-v1.ts';
 import type { PrivilegedHost } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
@@ -132,10 +133,9 @@ export class ContainerStarter {
     let config;
     try {
       if (wantsNonRoot(pod, container)) requireNonRoot(pod, container, yield* this.#imageUid(container));
-      config = {
-        ...makeContainerConfig(kubelet, this.#owner, container, podIP, attempt),
+      config = merged(makeContainerConfig(kubelet, this.#owner, container, podIP, attempt), {
         expected: computeExpectedProgram(pod, container),
-      };
+      });
     } catch (error) {
       if (!(error instanceof ConfigError)) throw error;
       kubelet.record(pod, 'Warning', 'Failed', `Error: ${error.message}`, container.name);

@@ -1,4 +1,5 @@
 // Environment variables of a container: its own, those of ConfigMaps, Secrets and fields, and those of Services.
+import { memoizeByIdentity } from '../../api/meta/memoize.ts';
 import type { Container, Pod, Service } from '../../api/generated/core-v1.ts';
 import { decodeBase64Bytes, decodeUtf8 } from '../../api/meta/base64.ts';
 import type { ApiObject } from '../../api/meta/object.ts';
@@ -74,44 +75,42 @@ export function expand(text: string, lookUp: (name: string) => string | undefine
   return text.replace(/\$\$|\$\(([^)]*)\)/g, (whole, name: string | undefined) => (name === undefined ? '$' : (lookUp(name) ?? whole)));
 }
 
-const serviceEnvCache = new WeakMap<readonly Service[], Map<string, Map<string, string>>>();
-
 /** The `kubernetes` Service always; those of the pod's namespace when enableServiceLinks. */
 function computeServiceEnv(pod: Pod, services: readonly Service[]): ReadonlyMap<string, string> {
   const namespace = pod.metadata.namespace ?? 'default';
   const links = pod.spec.enableServiceLinks !== false;
-  let cache = serviceEnvCache.get(services);
-  if (cache === undefined) serviceEnvCache.set(services, (cache = new Map()));
-  const key = `${links ? namespace : ''}`;
-  const cached = cache.get(key);
-  if (cached !== undefined) return cached;
   const env = new Map<string, string>();
-  cache.set(key, env);
   for (const service of services) {
     const onControlPlane = service.metadata.namespace === 'default' && service.metadata.name === 'kubernetes';
     if (!onControlPlane && !(links && service.metadata.namespace === namespace)) continue;
-    const ip = service.spec.clusterIP;
-    const ports = service.spec.ports ?? [];
-    const first = ports[0];
-    if (ip === undefined || ip === '' || ip === 'None' || first === undefined) continue;
-    const prefix = service.metadata.name.toUpperCase().replaceAll('-', '_');
-    env.set(`${prefix}_SERVICE_HOST`, ip);
-    env.set(`${prefix}_SERVICE_PORT`, String(first.port));
-    for (const port of ports)
-      if (port.name !== undefined && port.name !== '')
-        env.set(`${prefix}_SERVICE_PORT_${port.name.toUpperCase().replaceAll('-', '_')}`, String(port.port));
-    const lower = (port: { readonly protocol?: string }): string => (port.protocol ?? 'TCP').toLowerCase();
-    env.set(`${prefix}_PORT`, `${lower(first)}://${ip}:${first.port}`);
-    for (const port of ports) {
-      const base = `${prefix}_PORT_${port.port}_${(port.protocol ?? 'TCP').toUpperCase()}`;
-      env.set(base, `${lower(port)}://${ip}:${port.port}`);
-      env.set(`${base}_PROTO`, lower(port));
-      env.set(`${base}_PORT`, String(port.port));
-      env.set(`${base}_ADDR`, ip);
-    }
+    for (const [name, value] of variablesOf(service)) env.set(name, value);
   }
   return env;
 }
+
+const variablesOf = memoizeByIdentity((service: Service): ReadonlyMap<string, string> => {
+  const env = new Map<string, string>();
+  const ip = service.spec.clusterIP;
+  const ports = service.spec.ports ?? [];
+  const first = ports[0];
+  if (ip === undefined || ip === '' || ip === 'None' || first === undefined) return env;
+  const prefix = service.metadata.name.toUpperCase().replaceAll('-', '_');
+  env.set(`${prefix}_SERVICE_HOST`, ip);
+  env.set(`${prefix}_SERVICE_PORT`, String(first.port));
+  for (const port of ports)
+    if (port.name !== undefined && port.name !== '')
+      env.set(`${prefix}_SERVICE_PORT_${port.name.toUpperCase().replaceAll('-', '_')}`, String(port.port));
+  const lower = (port: { readonly protocol?: string }): string => (port.protocol ?? 'TCP').toLowerCase();
+  env.set(`${prefix}_PORT`, `${lower(first)}://${ip}:${first.port}`);
+  for (const port of ports) {
+    const base = `${prefix}_PORT_${port.port}_${(port.protocol ?? 'TCP').toUpperCase()}`;
+    env.set(base, `${lower(port)}://${ip}:${port.port}`);
+    env.set(`${base}_PROTO`, lower(port));
+    env.set(`${base}_PORT`, String(port.port));
+    env.set(`${base}_ADDR`, ip);
+  }
+  return env;
+});
 
 /** The downward API: `metadata.labels['app']`, `status.podIP`... */
 export function podField(pod: Pod, path: string, sources: Pick<EnvSources, 'podIP' | 'hostIP' | 'nodeName'>): string {

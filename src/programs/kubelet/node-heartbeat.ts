@@ -1,4 +1,5 @@
 // Registers the node, renews its lease every 10 s, and keeps its status at the API server.
+import { merged } from '../../api/meta/merged.ts';
 import type { Lease } from '../../api/generated/coordination-v1.ts';
 import type { Node, NodeStatus } from '../../api/generated/core-v1.ts';
 import type { PrivilegedHost } from '../../kernel/host.ts';
@@ -250,7 +251,7 @@ export class NodeHeartbeat {
     this.#lease = yield* client.update<Lease>(
       leasesRef,
       'kube-node-lease',
-      { ...this.#lease, metadata: { ...owner, ...this.#lease.metadata }, spec: { ...this.#lease.spec, ...spec } },
+      { ...this.#lease, metadata: merged(owner, this.#lease.metadata), spec: { ...this.#lease.spec, ...spec } },
       options,
     );
   }

@@ -262,6 +262,9 @@ function computeConditions(
     const lastTransitionTime =
       before?.lastTransitionTime !== undefined && before.status === verdict.status ? before.lastTransitionTime : formatTime(inputs.nowMs);
     const generation = pod.metadata.generation;
+    // Revisions of a pod share the conditions that have not changed.
+    if (before?.lastTransitionTime === lastTransitionTime && before.observedGeneration === generation && saysSame(before, verdict))
+      return before;
     return {
       type,
       status: verdict.status,
@@ -272,9 +275,11 @@ function computeConditions(
     };
   });
   // Conditions of others (readiness gates, DisruptionTarget) stay as they are.
-  const mine = new Set(wanted.map(([type]) => type));
-  return [...conditions, ...(old?.conditions ?? []).filter((condition) => !mine.has(condition.type))];
+  return conditions.concat((old?.conditions ?? []).filter(({ type }) => !conditions.some((own) => own.type === type)));
 }
+
+const saysSame = ({ status, reason, message, lastProbeTime }: PodCondition, verdict: Verdict): boolean =>
+  status === verdict.status && reason === verdict.reason && message === verdict.message && lastProbeTime === null;
 
 interface Verdict {
   readonly status: 'True' | 'False';

@@ -217,5 +217,5 @@ function mergeStatus(server: PodStatus | undefined, ours: PodStatus): PodStatus 
       : condition;
   });
   const { nominatedNodeName } = server ?? {};
-  return { ...ours, ...(nominatedNodeName === undefined ? {} : { nominatedNodeName }), conditions: [...conditions, ...others] };
+  return { ...ours, ...(nominatedNodeName === undefined ? {} : { nominatedNodeName }), conditions: conditions.concat(others) };
 }

@@ -2,9 +2,10 @@
 import { sameJson } from '../../api/meta/equality.ts';
 
 type JsonObject = Readonly<Record<string, unknown>>;
+type MergeKey = 'type' | 'ip';
 
 /** Lists that merge by a key; all others are replaced whole. */
-const mergeKeys: Readonly<Record<string, string>> = { conditions: 'type', podIPs: 'ip', hostIPs: 'ip', addresses: 'type' };
+const mergeKeys: Readonly<Record<string, MergeKey>> = { conditions: 'type', podIPs: 'ip', hostIPs: 'ip', addresses: 'type' };
 
 /** undefined when nothing differs. */
 export function diffStatus(before: object | undefined, after: object): Record<string, unknown> | undefined {
@@ -29,7 +30,7 @@ export function diffStatus(before: object | undefined, after: object): Record<st
 function diffList(
   from: readonly JsonObject[],
   to: readonly JsonObject[],
-  mergeKey: string,
+  mergeKey: MergeKey,
 ): { readonly order: readonly object[] | undefined; readonly changed: readonly object[] } {
   const before = new Map(from.map((entry) => [entry[mergeKey], entry]));
   const changed: object[] = [];
@@ -48,5 +49,5 @@ function diffList(
   }
   for (const entry of from)
     if (!to.some((each) => each[mergeKey] === entry[mergeKey])) changed.push({ $patch: 'delete', [mergeKey]: entry[mergeKey] });
-  return { order: to.map((entry) => ({ [mergeKey]: entry[mergeKey] })), changed };
+  return { order: to.map((entry) => (mergeKey === 'ip' ? { ip: entry['ip'] } : { type: entry['type'] })), changed };
 }

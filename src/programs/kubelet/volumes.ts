@@ -1,4 +1,5 @@
 // A pod's volumes as folders on the machine's disk, and each container's mounts.
+import { memoize } from '../../api/meta/memoize.ts';
 import type {
   Container,
   DownwardAPIVolumeFile,
@@ -183,8 +184,7 @@ export class PodVolumes {
   #writeHosts(pod: Pod, podIP: string): string {
     const path = `${podFolder(this.#uid)}/etc-hosts`;
     let text: string;
-    if (pod.spec.hostNetwork === true)
-      text = `# Kubernetes-managed hosts file (host network).\n${this.#host.disk.readText('/etc/hosts') ?? '127.0.0.1\tlocalhost\n'}`;
+    if (pod.spec.hostNetwork === true) text = hostNetworkHosts(this.#host.disk.readText('/etc/hosts') ?? '127.0.0.1\tlocalhost\n');
     else {
       text =
         '# Kubernetes-managed hosts file.\n127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n' +
@@ -432,3 +432,6 @@ export function hostnameOf(pod: Pod, clusterDomain: string): { readonly name: st
     pod.spec.subdomain === undefined ? name : `${name}.${pod.spec.subdomain}.${pod.metadata.namespace ?? 'default'}.svc.${clusterDomain}`;
   return { name, fqdn };
 }
+
+/** A node's hosts file lists every machine, so all pods share one copy. */
+const hostNetworkHosts = memoize((hosts: string) => `# Kubernetes-managed hosts file (host network).\n${hosts}`, 8);

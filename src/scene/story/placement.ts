@@ -36,7 +36,6 @@ export function reasonOf({ node, scores, totals }: Decided): PlacementReason {
 }
 
 /** How many nodes there are, and how many of them would take the pod. */
-export function candidatesOf({ node, filters, totals }: Decided): { readonly nodes: number; readonly fit: number } {
-  const fit = Math.max(Object.keys(totals).length, node === '' ? 0 : 1);
-  return { nodes: fit + Object.keys(filters).length, fit };
+export function candidatesOf({ feasibleCount, refusedCount }: Decided): { readonly nodes: number; readonly fit: number } {
+  return { nodes: feasibleCount + refusedCount, fit: feasibleCount };
 }

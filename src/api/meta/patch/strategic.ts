@@ -1,5 +1,6 @@
 // Strategic merge patch: merge patch that knows which lists are merged, and by which key. Imitates
 // k8s.io/apimachinery/pkg/util/strategicpatch.
+import { merged } from '../merged.ts';
 import type { Json } from '../object.ts';
 import type { PatchSchema } from './schema.ts';
 import { equal, get, isList, isObject, set, type JsonObject, type MutableObject } from './values.ts';
@@ -27,7 +28,7 @@ function mergeObject(target: JsonObject, patch: JsonObject, schema: PatchSchema 
     const keep = new Set(retained.map(String));
     base = Object.fromEntries(Object.entries(target).filter(([key]) => keep.has(key)));
   }
-  const result: MutableObject = { ...base };
+  const result: MutableObject = merged(base, {});
   let lost = false;
   for (const [key, value] of Object.entries(patch)) {
     if (key === patchDirective || key === retainKeysDirective || key.startsWith(setElementOrder)) continue;
@@ -88,13 +89,13 @@ function mergeList(
   if (schema === undefined || !schema.patchStrategy.includes('merge'))
     return patch.filter((item) => !isObject(item) || get(item, patchDirective) === undefined);
   if (key === undefined) {
-    const merged = [...target];
-    for (const item of patch) if (!merged.some((each) => equal(each, item))) merged.push(item);
-    return ordered(merged, order ?? patch, target, undefined);
+    const items = [...target];
+    for (const item of patch) if (!items.some((each) => equal(each, item))) items.push(item);
+    return ordered(items, order ?? patch, target, undefined);
   }
   if (patch.some((item) => isObject(item) && get(item, patchDirective) === 'replace'))
     return patch.filter((item) => isObject(item) && get(item, patchDirective) === undefined);
-  let merged = [...target];
+  let items = [...target];
   for (const item of patch) {
     if (!isObject(item)) throw new StrategicPatchError(`merging lists cannot mix objects with other values`);
     const id = get(item, key);
@@ -102,15 +103,15 @@ function mergeList(
       throw new StrategicPatchError(`map: map[${Object.keys(item).join(' ')}] does not contain declared merge key: ${key}`);
     const matches = (each: Json) => isObject(each) && equal(get(each, key), id);
     if (get(item, patchDirective) === 'delete') {
-      merged = merged.filter((each) => !matches(each));
+      items = items.filter((each) => !matches(each));
       continue;
     }
-    const at = merged.findIndex(matches);
-    if (at < 0) merged.push(mergeObject({}, item, schema.item()));
-    else merged[at] = mergeObject(merged[at] as JsonObject, item, schema.item());
+    const at = items.findIndex(matches);
+    if (at < 0) items.push(mergeObject({}, item, schema.item()));
+    else items[at] = mergeObject(items[at] as JsonObject, item, schema.item());
   }
   const named = patch.filter((item) => isObject(item) && get(item, patchDirective) === undefined);
-  return ordered(merged, order ?? named, target, key);
+  return ordered(items, order ?? named, target, key);
 }
 
 /**

@@ -95,22 +95,21 @@ function needsMount(spec: Fields): boolean {
   return [...containersOf(spec, 'containers'), ...containersOf(spec, 'initContainers')].some((container) => !isMounted(container));
 }
 
+const projected = {
+  sources: [
+    { serviceAccountToken: { expirationSeconds, path: 'token' } },
+    { configMap: { name: 'kube-root-ca.crt', items: [{ key: 'ca.crt', path: 'ca.crt' }] } },
+    { downwardAPI: { items: [{ path: 'namespace', fieldRef: { apiVersion: 'v1', fieldPath: 'metadata.namespace' } }] } },
+  ],
+  defaultMode: 420,
+};
+
 function addVolume(spec: Fields, name: string, isNew: boolean): Fields {
   const mount = (container: Fields): Fields =>
     isMounted(container)
       ? container
       : { ...container, volumeMounts: [...((container['volumeMounts'] ?? []) as readonly Fields[]), { name, readOnly: true, mountPath }] };
-  const volume = {
-    name,
-    projected: {
-      sources: [
-        { serviceAccountToken: { expirationSeconds, path: 'token' } },
-        { configMap: { name: 'kube-root-ca.crt', items: [{ key: 'ca.crt', path: 'ca.crt' }] } },
-        { downwardAPI: { items: [{ path: 'namespace', fieldRef: { apiVersion: 'v1', fieldPath: 'metadata.namespace' } }] } },
-      ],
-      defaultMode: 420,
-    },
-  };
+  const volume = { name, projected };
   return {
     ...definedFields({ volumes: isNew ? [...((spec['volumes'] ?? []) as readonly Fields[]), volume] : undefined }),
     containers: containersOf(spec, 'containers').map(mount),

@@ -233,8 +233,8 @@ export class ListWatch {
     // Where a webhook converts, events wait for it, in order.
     const waiting = resource.prepare === undefined ? undefined : this.host.tasks.mailbox<CacheChange>();
     const watcher: Watcher = {
-      ...selection,
       fromRevision: options.wanted,
+      ...selection,
       send: (type, object, change) => {
         if (waiting === undefined) stream.send({ type, object: encode(object), cause: change.cause }, `${type} ${object.metadata.name}`);
         else waiting.put(change, change.cause);

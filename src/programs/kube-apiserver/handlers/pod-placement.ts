@@ -1,4 +1,5 @@
 // The pod subresources `binding` and `eviction`, which put a pod on a node and take it off again.
+import { merged } from '../../../api/meta/merged.ts';
 import type { LabelSelector } from '../../../api/generated/meta-v1.ts';
 import { removeCondition, setCondition, type Condition } from '../../../api/meta/conditions.ts';
 import { matchesLabelSelector } from '../../../api/meta/labels.ts';
@@ -32,7 +33,9 @@ function withDisruption(pod: StoredObject, wallMs: number): StoredObject {
   };
   return {
     ...pod,
-    status: { ...status, conditions: setCondition((status['conditions'] ?? []) as readonly Condition[], condition, formatTime(wallMs)) },
+    status: merged(status, {
+      conditions: setCondition((status['conditions'] ?? []) as readonly Condition[], condition, formatTime(wallMs)),
+    }),
   };
 }
 

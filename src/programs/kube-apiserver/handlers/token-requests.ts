@@ -1,4 +1,5 @@
 // serviceaccounts/token: a signed, expiring token, bound to a pod (and through it to a node), a secret or a node.
+import { merged } from '../../../api/meta/merged.ts';
 import { formatTime } from '../../../api/meta/time.ts';
 import type { ApiError } from '../../../client/api-error.ts';
 import type { Host } from '../../../kernel/host.ts';
@@ -101,7 +102,7 @@ export class TokenRequests {
       kind: 'TokenRequest',
       apiVersion: 'authentication.k8s.io/v1',
       metadata: { name: target.name, namespace: target.namespace, creationTimestamp: formatTime(this.host.clock.wallMs()) },
-      spec: { ...spec, audiences: aud, expirationSeconds: Number(spec['expirationSeconds'] ?? 3600) },
+      spec: merged(spec, { audiences: aud, expirationSeconds: Number(spec['expirationSeconds'] ?? 3600) }),
       status: { token, expirationTimestamp: formatTime((warnAfter ?? claims.exp) * 1000) },
     };
     return respond(201, answer, undefined, request.warnings);

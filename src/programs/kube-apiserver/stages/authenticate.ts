@@ -1,4 +1,5 @@
 // Authentication: client certificate, then bearer token, then anonymous. An invalid credential gets 401.
+import { memoizeByIdentity } from '../../../api/meta/memoize.ts';
 import { decodeBase64 } from '../../../api/meta/base64.ts';
 import { parseTime } from '../../../api/meta/time.ts';
 import type { Host } from '../../../kernel/host.ts';
@@ -48,7 +49,7 @@ export class Authenticator {
   authenticateToken(token: string, audiences: readonly string[] = this.config.apiAudiences): Authentication {
     const known = this.staticTokens.get(token);
     if (known !== undefined) return { user: known };
-    if (token.split('.').length === 3) return this.authenticateServiceAccount(token, audiences);
+    if (this.claims.has(token) || token.split('.').length === 3) return this.authenticateServiceAccount(token, audiences);
     if (this.config.enableBootstrapTokenAuth && /^[a-z0-9]{6}\.[a-z0-9]{16}$/.test(token)) return this.authenticateBootstrapToken(token);
     return { problem: 'invalid bearer token' };
   }
@@ -117,7 +118,6 @@ export class Authenticator {
     if (account === undefined) return { problem: `[invalid bearer token, serviceaccounts "${bound.serviceaccount.name}" not found]` };
     if (account.metadata.uid !== bound.serviceaccount.uid)
       return { problem: '[invalid bearer token, service account UID does not match claim]' };
-    const extra: Record<string, readonly string[]> = { 'authentication.kubernetes.io/credential-id': [`JTI=${claims.jti}`] };
     if (bound.pod !== undefined) {
       const pod = this.watchCaches.get('pods', namespace, bound.pod.name);
       if (pod === undefined || pod.metadata.uid !== bound.pod.uid)
@@ -126,17 +126,11 @@ export class Authenticator {
       const deleted = parseTime(pod.metadata.deletionTimestamp);
       if (deleted !== undefined && this.host.clock.wallMs() > deleted + 60_000)
         return { problem: '[invalid bearer token, service account token has been invalidated]' };
-      extra['authentication.kubernetes.io/pod-name'] = [bound.pod.name];
-      extra['authentication.kubernetes.io/pod-uid'] = [bound.pod.uid];
-    }
-    if (bound.node !== undefined) {
-      extra['authentication.kubernetes.io/node-name'] = [bound.node.name];
-      extra['authentication.kubernetes.io/node-uid'] = [bound.node.uid];
     }
     if (bound.secret !== undefined && this.watchCaches.get('secrets', namespace, bound.secret.name)?.metadata.uid !== bound.secret.uid)
       return { problem: '[invalid bearer token, service account token has been invalidated]' };
     return {
-      user: serviceAccountUser(namespace, bound.serviceaccount.name, bound.serviceaccount.uid, extra),
+      user: boundUser(claims),
       audiences: claims.aud.filter((audience) => audiences.includes(audience)),
     };
   }
@@ -196,3 +190,14 @@ function loadPublicKeys(host: Host, config: Config): readonly string[] {
   }
   return keys;
 }
+
+const boundUser = memoizeByIdentity(({ jti, 'kubernetes.io': bound }: TokenClaims): User => {
+  const extra: Record<string, readonly string[]> = { 'authentication.kubernetes.io/credential-id': [`JTI=${jti}`] };
+  for (const kind of ['pod', 'node'] as const) {
+    const object = bound[kind];
+    if (object === undefined) continue;
+    extra[`authentication.kubernetes.io/${kind}-name`] = [object.name];
+    extra[`authentication.kubernetes.io/${kind}-uid`] = [object.uid];
+  }
+  return serviceAccountUser(bound.namespace, bound.serviceaccount.name, bound.serviceaccount.uid, extra);
+});

@@ -72,6 +72,10 @@ export class WatchCache {
     return this.objects.size;
   }
 
+  get hasNamespaces(): boolean {
+    return this.byNamespace.size > 0;
+  }
+
   get(key: string): StoredObject | undefined {
     return this.objects.get(key);
   }

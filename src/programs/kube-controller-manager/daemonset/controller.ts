@@ -1,4 +1,5 @@
 // The DaemonSet controller: one pod on every node that fits.
+import { sameJson } from '../../../api/meta/equality.ts';
 import type { ControllerRevision, DaemonSet } from '../../../api/generated/apps-v1.ts';
 import type { Node, Pod, PodTemplateSpec } from '../../../api/generated/core-v1.ts';
 import { canonicalText } from '../../../api/meta/hash.ts';
@@ -66,8 +67,8 @@ export function startDaemonSetController(context: ControllerContext): void {
     if (
       type === 'update' &&
       old !== undefined &&
-      (old.spec === object.spec || canonicalText(old.spec ?? {}) === canonicalText(object.spec ?? {})) &&
-      canonicalText(old.metadata.labels ?? {}) === canonicalText(object.metadata.labels ?? {})
+      sameJson(old.spec ?? {}, object.spec ?? {}) &&
+      sameJson(old.metadata.labels ?? {}, object.metadata.labels ?? {})
     )
       return;
     for (const set of sets.list()) {

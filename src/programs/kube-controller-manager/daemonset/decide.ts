@@ -1,4 +1,6 @@
 // Which nodes should run a DaemonSet's pod, which pods to create or delete, and which old pods an update may replace now. Pure.
+import { merged } from '../../../api/meta/merged.ts';
+import { memoizeByIdentity } from '../../../api/meta/memoize.ts';
 import type { DaemonSet, DaemonSetStatus } from '../../../api/generated/apps-v1.ts';
 import type { Node, Pod, PodSpec, Taint, Toleration } from '../../../api/generated/core-v1.ts';
 import { definedFields, omitEmpty } from '../../../api/meta/defined-fields.ts';
@@ -36,13 +38,12 @@ export function pinToNode(spec: PodSpec, node: string): PodSpec {
     required === undefined || required.nodeSelectorTerms.length === 0
       ? [{ matchFields: [pin] }]
       : required.nodeSelectorTerms.map((term) => ({ ...term, matchFields: [pin] }));
-  return {
-    ...spec,
+  return merged(spec, {
     affinity: {
       ...spec.affinity,
       nodeAffinity: { ...nodeAffinity, requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: terms } },
     },
-  };
+  });
 }
 
 export interface Placement {
@@ -51,9 +52,18 @@ export interface Placement {
 }
 
 export function decidePlacement(template: PodSpec, node: Node): Placement {
-  const notOnThisNode = { shouldRun: false, shouldContinue: false };
-  if ((template.nodeName ?? '') !== '' && template.nodeName !== node.metadata.name) return notOnThisNode;
+  return placementsOf(template)(node);
+}
+
+/** Every sync asks about every node, and few have changed since the last. */
+const placementsOf = memoizeByIdentity((template: PodSpec) => {
   const spec = addDaemonTolerations(template);
+  return memoizeByIdentity((node: Node) => computePlacement(spec, node));
+});
+
+function computePlacement(spec: PodSpec, node: Node): Placement {
+  const notOnThisNode = { shouldRun: false, shouldContinue: false };
+  if ((spec.nodeName ?? '') !== '' && spec.nodeName !== node.metadata.name) return notOnThisNode;
   if (requiredNodes(spec)?.(node.metadata.name, node.metadata.labels ?? {}) === false) return notOnThisNode;
   const tolerated = (taint: Taint): boolean => (spec.tolerations ?? []).some((toleration) => toleratesTaint(toleration, taint));
   const untolerated = (node.spec?.taints ?? [])

@@ -147,7 +147,7 @@ function start(context: ControllerContext, flavour: ReplicatedKind): void {
     mine: readonly Pod[],
   ): Task<{ readonly reason: 'FailedCreate' | 'FailedDelete'; readonly error: Error } | undefined> {
     const wanted = set.spec.replicas ?? 1;
-    const difference = decideReplicas(wanted, mine, relatedPods(set), context.wallMs());
+    const difference = decideReplicas(wanted, mine, mine.length > wanted ? relatedPods(set) : [], context.wallMs());
     if (difference.kind === 'none') return undefined;
     const reference = ownerRef(set, flavour.apiVersion, flavour.kind);
     const owner = { ...set, apiVersion: flavour.apiVersion, kind: flavour.kind };

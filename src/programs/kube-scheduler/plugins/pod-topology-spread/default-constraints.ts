@@ -1,4 +1,5 @@
 // The spreading that every pod of a Service, ReplicaSet or StatefulSet gets unless it asks for its own (system defaulting).
+import { merged } from '../../../../api/meta/merged.ts';
 import type { LabelSelector, LabelSelectorRequirement } from '../../../../api/generated/meta-v1.ts';
 import type { ClusterView } from '../../framework.ts';
 import type { PodInfo, SpreadConstraint } from '../../pod-info.ts';
@@ -11,8 +12,8 @@ export function defaultConstraints(pod: PodInfo, view: ClusterView): readonly Sp
   if (matches === undefined) return noConstraints;
   const common = { matches, minDomains: 1, honorAffinity: true, honorTaints: false };
   return [
-    { ...common, topologyKey: 'kubernetes.io/hostname', maxSkew: 3 },
-    { ...common, topologyKey: 'topology.kubernetes.io/zone', maxSkew: 5 },
+    merged(common, { topologyKey: 'kubernetes.io/hostname', maxSkew: 3 }),
+    merged(common, { topologyKey: 'topology.kubernetes.io/zone', maxSkew: 5 }),
   ];
 }
 

@@ -85,7 +85,8 @@ export const podTopologySpread: Plugin = {
           if (topologyKey !== hostname) domains[index]?.set(node.labels[topologyKey] ?? '', 0);
         });
       }
-      if (domains.some(({ size }) => size > 0)) {
+      // Only a feasible node's label is ever looked up, so a cluster without zones needs no count.
+      if (constraints.some(({ topologyKey: key }) => key !== hostname && feasible.some(({ labels }) => labels[key] !== undefined))) {
         for (const node of view.cache.nodes()) {
           if (own && !hasAllKeys(node, constraints)) continue;
           constraints.forEach((constraint, index) => {
