@@ -1,7 +1,7 @@
 // Generates the scenario of one `--mixed` simulation from its seed alone.
 import { createRandom } from '../kernel/random.ts';
 import type { Random } from '../kernel/host.ts';
-import type { ClusterShape } from './presets/presets.ts';
+import type { ClusterShape, PresetName } from './presets/presets.ts';
 
 export interface Workload {
   readonly workers: number;
@@ -10,21 +10,27 @@ export interface Workload {
 }
 
 export interface Scenario {
-  readonly shape: ClusterShape;
+  readonly shape: ClusterShape | PresetName;
+  /** A NetworkPolicy guards the workload, and changes during the faults. */
+  readonly hasPolicy?: boolean;
   readonly workload: Workload;
 }
 
-/** Most seeds get a small, fast cluster without nodes. One in five gets kubelets, pods and networking. */
+/** Most seeds get a small, fast cluster without nodes. One in five gets kubelets, pods and networking, and a few of those a cloud. */
 export function drawScenario(seed: number): Scenario {
   const random = createRandom(seed, 'scenario');
   const pick = <T>(list: readonly T[]): T => list[random.below(list.length)] as T;
   const zones = random.next() < 0.25 ? { zones: 2 + random.below(2), zoneLatencyMs: 1 + random.below(30) } : {};
   if (random.next() < 0.2) {
+    const workload = { workers: 3, watchers: 2, paceMs: 1500 };
+    const extra = createRandom(seed, 'extras').next();
+    if (extra < 0.06) return { shape: pick(['eks', 'aks', 'gke'] as const), workload };
     const masters = pick([1, 1, 1, 1, 2, 3]);
     const etcdMachines = random.next() < 0.2 ? 3 : 0;
     return {
       shape: { masters, etcdMachines, workers: 1 + random.below(masters === 1 ? 3 : 2), ...zones },
-      workload: { workers: 3, watchers: 2, paceMs: 1500 },
+      workload,
+      hasPolicy: extra > 0.7,
     };
   }
   const stacked = random.next() < 0.5;

@@ -3,7 +3,7 @@
 import { undoActions, applyAction, type Action } from '../actions/actions.ts';
 import type { Program } from '../kernel/host.ts';
 import { createRandom } from '../kernel/random.ts';
-import type { TraceEvent, World } from '../kernel/world.ts';
+import type { KernelEvent, TraceEvent, World } from '../kernel/world.ts';
 import type { CheckerClientEvent, CheckerClientOptions } from './checker-client.ts';
 import { allCheckers } from './checkers/checkers.ts';
 import { CheckerSet, type Violation } from './checkers/checker.ts';
@@ -16,6 +16,7 @@ import { drawScenario, type Scenario } from './scenario.ts';
 import { StoreView } from './store-view.ts';
 import { etcdMachinesOf, controlPlaneMachines, workersOf } from './topology.ts';
 import type { CloudState } from '../wire/cloud.ts';
+import { changePolicy, probePolicy, setUpPolicy } from './policy-workload.ts';
 
 export interface SimulationOptions {
   readonly seed: number;
@@ -63,7 +64,7 @@ export function simulate(options: SimulationOptions): SimulationResult {
 
 class Simulation {
   private readonly options: SimulationOptions;
-  private readonly scenario: Pick<Scenario, 'workload'> & { readonly shape: ClusterShape | PresetName };
+  private readonly scenario: Scenario;
   private readonly checkerSet = new CheckerSet(allCheckers());
   private readonly operations: Record<string, number> = {};
   private readonly store = new StoreView();
@@ -73,6 +74,8 @@ class Simulation {
   private readonly actions: { readonly atMs: number; readonly action: Action }[] = [];
   /** Active faults, ordered by the world time at which they end. */
   private readonly active: { readonly endMs: number; readonly actions: readonly Action[] }[] = [];
+  /** The exit code of the last script on the laptop. */
+  private scriptCode: number | undefined;
   private events = 0;
   private faults: readonly PlannedFault[] = [];
   private faultsFromMs = 0;
@@ -99,6 +102,8 @@ class Simulation {
     this.options.watch?.(event);
     this.store.see(event);
     this.checkerSet.see(event);
+    const data = event.data as KernelEvent;
+    if (data.type === 'process.exited' && event.machine === 'laptop' && data.name === 'bash') this.scriptCode = data.code;
     if (event.data.type !== 'checker.operation') return;
     const { operation, outcome } = event.data as CheckerClientEvent & { readonly type: 'checker.operation' };
     this.operations[`${operation} ${outcome}`] = (this.operations[`${operation} ${outcome}`] ?? 0) + 1;
@@ -181,7 +186,25 @@ class Simulation {
     }
     this.waitFor(60_000, 500, () => store.deploymentDone('default/web', this.withNodes));
     this.addCloudWorkload();
+    if (this.scenario.hasPolicy === true) this.runScript(setUpPolicy);
     return !this.isBroken;
+  }
+
+  /** Starts a script on the laptop. Returns whether it succeeded within `waitMs`. */
+  private runScript(script: string, waitMs = 60_000): boolean {
+    this.scriptCode = undefined;
+    this.act([{ do: 'spawn', machine: 'laptop', program: 'bash', args: ['-c', script] }]);
+    return this.waitFor(waitMs, 500, () => this.scriptCode !== undefined) && this.scriptCode === 0;
+  }
+
+  /** Retries, because a node's routes and filters may follow a little after its pods are ready. */
+  private checkPolicy(): void {
+    const untilMs = this.world.nowMs + 120_000;
+    while (!this.runScript(probePolicy)) {
+      if (this.world.nowMs > untilMs) this.fail('network policies hold after healing', `the probe exits with ${this.scriptCode}`);
+      if (!this.runUntil(this.world.nowMs + 5000)) return;
+    }
+    this.operations['policy-probe ok'] = 1;
   }
 
   /** On a cloud, asks for a load balancer and for one more node, so that both are on their way during the faults. */
@@ -215,6 +238,7 @@ class Simulation {
     this.faults = options.faults ?? planFaults(createRandom(options.seed, 'faults'), this.cluster.topology, options.faultMs);
     const untilMs = this.faultsFromMs + options.faultMs;
     this.startClient(untilMs);
+    if (this.scenario.hasPolicy === true) this.runScript(changePolicy(options.faultMs / 2), 0);
     for (const planned of this.faults) {
       if (!this.runWithUndos(this.faultsFromMs + planned.atMs)) return false;
       this.inject(planned);
@@ -255,7 +279,7 @@ class Simulation {
   private settle(): void {
     const { world, store, withNodes } = this;
     const workers = workersOf(this.cluster.topology).length;
-    const busy = new Set(['checker-client', 'member-replacer']);
+    const busy = new Set(['checker-client', 'member-replacer', 'bash']);
     const clientLeft = (): boolean => world.machines.every((machine) => machine.processes().every((each) => !busy.has(each.program)));
     const isDone = (): boolean =>
       clientLeft() &&
@@ -272,5 +296,6 @@ class Simulation {
     let divergence: string | undefined;
     if (!this.waitFor(60_000, 77, () => (divergence = describeDivergence(world, members)) === undefined) && !this.isBroken)
       this.fail('all replicas and caches converge after healing', divergence ?? '');
+    if (this.scenario.hasPolicy === true && !this.isBroken) this.checkPolicy();
   }
 }

@@ -1,7 +1,7 @@
 // Bugs for API servers, controllers and nodes, patched into the correct programs from outside.
 import type { ApiClient } from '../../client/contract.ts';
 import { runLeaderElection } from '../../client/leader-election.ts';
-import type { Program } from '../../kernel/host.ts';
+import type { PacketFilter, PrivilegedHost, Program } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
 import { containerd } from '../../programs/containerd/main.ts';
 import { stateFolder } from '../../programs/containerd/records.ts';
@@ -10,6 +10,7 @@ import type { WatchCache } from '../../programs/kube-apiserver/storage/watch-cac
 import type { WatchHub } from '../../programs/kube-apiserver/storage/watch-hub.ts';
 import { createKubeControllerManager } from '../../programs/kube-controller-manager/main.ts';
 import { createKubeScheduler } from '../../programs/kube-scheduler/main.ts';
+import { calicoNode } from '../../programs/calico/calico-node.ts';
 
 function changeCaches(hub: WatchHub, change: (cache: WatchCache) => void): void {
   const changed = new Set<WatchCache>();
@@ -103,5 +104,17 @@ export const runtimeForgets: Program = {
   main(host, args) {
     for (const path of host.disk.list(stateFolder)) host.disk.remove(path);
     return containerd.main(host, args);
+  },
+};
+
+/** A pod keeps the first packet filter that it got, however its policy changes. */
+export const filtersGoStale: Program = {
+  name: 'calico-node',
+  main(host, args) {
+    const { os } = host as PrivilegedHost;
+    const setFilters = os.setFilters.bind(os);
+    const stale = (filter: PacketFilter): PacketFilter => os.filters().find(({ address }) => address === filter.address) ?? filter;
+    os.setFilters = (owner, filters) => setFilters(owner, filters.map(stale));
+    return calicoNode.main(host, args);
   },
 };

@@ -37,4 +37,5 @@ export const plantedBugs: readonly PlantedBug[] = [
   { name: 'leaders-never-give-up', programs: plane.leadersNeverGiveUp },
   { name: 'leases-are-stolen', programs: plane.leasesAreStolen },
   { name: 'runtime-forgets', programs: [plane.runtimeForgets] },
+  { name: 'filters-go-stale', programs: [plane.filtersGoStale] },
 ];
