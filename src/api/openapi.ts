@@ -1,6 +1,6 @@
 // The OpenAPI documents that the server serves, made from the structure. Real kubectl needs them for validation, explain and apply.
 import type { CustomKind, KindDeclaration } from './contract.ts';
-import { definedFields, nonEmpty } from './meta/defined-fields.ts';
+import { definedFields, nonEmpty, omitEmpty } from './meta/defined-fields.ts';
 import { findDefinition, fullDefinitionName, shortDefinitionName } from './meta/structure.ts';
 import { type Node, type OpenApiDialect, refTo, schemasOf } from './openapi-schemas.ts';
 
@@ -63,7 +63,7 @@ function pathsOf(kind: DescribedKind, definition: string): Readonly<Record<strin
     : [];
   const paths: Record<string, Node> = {
     [collection]: {
-      parameters: namespace,
+      ...omitEmpty({ parameters: namespace }),
       ...definedFields({
         get: can('list')
           ? operation(

@@ -16,7 +16,7 @@ import { PortTls } from './port-tls.ts';
 import { headOf, readBytes, withBody } from './request-head.ts';
 import { sendStatus } from './refusal.ts';
 import { attachStreams } from './stream-upgrade.ts';
-import { wantsPrettyJson, writeAnswer } from './write-answer.ts';
+import { asProtobuf, needsProtobuf, wantsPrettyJson, writeAnswer } from './write-answer.ts';
 
 export interface ProxyOptions {
   readonly host: string;
@@ -140,13 +140,15 @@ async function receive(
   // Every response has an audit id, even without auditing. The API server's own id overrides this one.
   outgoing.setHeader('audit-id', head.headers['audit-id'] ?? randomUUID());
   const hasSigningRequests = issued.concerns(head.path);
-  const whole = withBody(head, bytes);
+  const isProtobuf = needsProtobuf(incoming);
+  const whole = withBody(isProtobuf ? { ...head, headers: { ...head.headers, accept: 'application/json' } } : head, bytes);
+  const listener = writeAnswer(outgoing, (message) => sendStatus(outgoing, 502, 'BadGateway', message), {
+    translate: hasSigningRequests ? (text) => issued.outgoing(text) : undefined,
+    indented: wantsPrettyJson(incoming),
+  });
   const request = requests.begin(
     hasSigningRequests && whole.body !== undefined ? { ...whole, body: issued.incoming(whole.body) } : whole,
-    writeAnswer(outgoing, (message) => sendStatus(outgoing, 502, 'BadGateway', message), {
-      translate: hasSigningRequests ? (text) => issued.outgoing(text) : undefined,
-      indented: wantsPrettyJson(incoming),
-    }),
+    isProtobuf ? asProtobuf(listener) : listener,
   );
   outgoing.on('close', () => request.hangUp());
 }

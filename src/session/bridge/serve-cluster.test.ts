@@ -218,6 +218,15 @@ describe('the proxy', () => {
     expect(json(await call('GET', `${path}/three`))).toMatchObject({ metadata: { name: 'three' }, data: { k: 'v' } });
   });
 
+  it('answers in protobuf if the client accepts nothing else', async () => {
+    const accept = 'application/vnd.kubernetes.protobuf';
+    const get = (rest: string) =>
+      call('GET', `/api/v1/namespaces${rest}`, { headers: { accept }, until: (text) => text.includes('ADDED') });
+    expect((await get('')).text).toMatch(/^k8s\0[^]*NamespaceList[^]*kube-system/);
+    expect(await get('/nothing')).toMatchObject({ status: 404, type: accept });
+    expect(await get('?watch=true')).toMatchObject({ type: `${accept};stream=watch`, text: expect.stringContaining('k8s\0') as string });
+  });
+
   it('takes definitions and API services in protobuf, and custom resources in text alone', async () => {
     const protobuf = (content: Buffer | string) => ({ body: content, headers: { 'content-type': 'application/vnd.kubernetes.protobuf' } });
     const [definition, , service] = writtenByGo.map(([, base64]) => Buffer.from(base64, 'base64'));

@@ -3,6 +3,8 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { bytesOfText } from '../../api/meta/byte-text.ts';
 import type { ExternalResponse } from '../protocol.ts';
 import type { Listener } from './external-requests.ts';
+import { protobufType, writeProtobuf, writeWatchFrame } from './protobuf/write-body.ts';
+import { kinds } from '../../api/registry.ts';
 
 /** Whether to indent the JSON: for clients that people read directly, and always for /version and the root path. */
 export function wantsPrettyJson({ url = '', headers }: IncomingMessage): boolean {
@@ -10,6 +12,28 @@ export function wantsPrettyJson({ url = '', headers }: IncomingMessage): boolean
   const asked = new URLSearchParams(query).get('pretty');
   if (asked !== null && asked !== '') return /^(1|t|true)$/i.test(asked);
   return path === '/' || path === '/version' || /^(curl|Wget|Mozilla\/5\.0)/.test(headers['user-agent'] ?? '');
+}
+
+/** Whether the client accepts only protobuf, and can have it. Clients that also accept JSON get JSON, and the others 406. */
+export function needsProtobuf({ url = '', headers }: IncomingMessage): boolean {
+  if (headers.accept !== protobufType) return false;
+  const group = url.startsWith('/api/v1/') ? '' : /^\/apis\/([^/]+)\/[^/]+\/./.exec(url)?.[1];
+  // Signing requests are translated as text on their way out.
+  return group !== 'apiextensions.k8s.io' && group !== 'certificates.k8s.io' && kinds.some((kind) => kind.group === group);
+}
+
+/** Converts a JSON answer or watch to protobuf before `listener` gets it. */
+export function asProtobuf(listener: Listener): Listener {
+  return {
+    ...listener,
+    respond(answer) {
+      const body = writeProtobuf(answer.body);
+      const isWatch = answer.streaming && answer.headers['content-type']?.includes('json') === true;
+      const headers = { ...answer.headers, 'content-type': isWatch ? `${protobufType};stream=watch` : protobufType };
+      listener.respond(isWatch || body !== undefined ? { ...answer, headers, body } : answer);
+    },
+    data: (frame) => listener.data(writeWatchFrame(frame) ?? frame),
+  };
 }
 
 export interface Writing {

@@ -97,6 +97,9 @@ export class RestStore {
       this.host.trace.emit<ApiserverEvent>({ type: 'apiserver.validated', kind: declaration.kind });
       yield* this.admission.validate(admissionRequest(request, target, 'CREATE', object, undefined), request);
       const key = keyFor(declaration.storagePrefix, declaration.namespaced ? target.namespace : '', object.metadata.name);
+      // Upstream's storage layer refuses this, so admission comes first and a dry run passes.
+      if (!request.dryRun && Number(given.metadata?.resourceVersion) > 0)
+        throw plainError('resourceVersion should not be set on objects to be created');
       const completed = yield* this.complete(target, (hooks) => hooks.beforeCreate?.(object, request.dryRun), object);
       if (request.dryRun) {
         const current = yield* this.storage.get(key);
@@ -117,9 +120,6 @@ export class RestStore {
 
   private fillSystemFields(given: StoredObject, target: Target): StoredObject {
     const { declaration } = target.resource;
-    const resourceVersion = given.metadata?.resourceVersion;
-    if (resourceVersion !== undefined && resourceVersion !== '' && resourceVersion !== '0')
-      throw plainError('resourceVersion should not be set on objects to be created');
     const rest = ownMetadata(given.metadata ?? {});
     const name = rest.name || (rest.generateName ? this.generateName(rest.generateName) : '');
     return {

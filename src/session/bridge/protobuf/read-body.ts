@@ -1,5 +1,4 @@
-// Reads the API's protobuf bodies, as Go clients send them, into the JSON that they stand for. Answers are always JSON:
-// every client that offers protobuf takes JSON, too.
+// Reads the API's protobuf bodies, as Go clients send them, into the JSON that they stand for.
 import { findKindDefinition } from '../../../api/meta/structure.ts';
 import type { UnreadBody } from '../../protocol.ts';
 import { fieldsOfMessage } from './message-fields.ts';
