@@ -47,6 +47,8 @@ export interface User {
   readonly groups: readonly number[];
   /** A setuid binary makes no difference (prctl PR_SET_NO_NEW_PRIVS). */
   readonly noNewPrivileges?: boolean;
+  /** A seccomp filter is installed. /proc/self/status shows it; no call is refused. */
+  readonly hasSeccomp?: boolean;
 }
 
 export interface ChildOptions {
@@ -368,7 +370,13 @@ export interface SpawnOptions {
   readonly hostname?: string;
   /** Where the process's files are: `root` is the machine's folder that it sees as `/` (default `/`), mounts shadow parts of it. */
   readonly root?: string;
-  readonly mounts?: readonly { readonly path: string; readonly source: string; readonly readOnly?: boolean }[];
+  readonly mounts?: readonly {
+    readonly path: string;
+    readonly source: string;
+    readonly readOnly?: boolean;
+    /** Whether later mounts below it are passed on. Default: None. */
+    readonly propagation?: 'None' | 'HostToContainer' | 'Bidirectional';
+  }[];
   /** Makes everything outside the mounts read-only. */
   readonly readOnlyRoot?: boolean;
   /** See `Signals.isInit`. */
@@ -443,6 +451,11 @@ export interface NatService {
   readonly affinitySeconds?: number;
   /** The source becomes the node's own address (traffic from outside the cluster, hairpin). */
   readonly masquerade?: boolean;
+  /**
+   * With a traffic policy Local: the backends on all machines. If there are some and `backends` is empty, packets are dropped instead of
+   * rejected. Packets that start on this machine may use them, unless they go to a cluster IP.
+   */
+  readonly allBackends?: readonly string[];
   /** For showing: the kind of address, unless it is a cluster IP. */
   readonly kind?: 'node port' | 'external IP' | 'loadbalancer IP';
   /** For showing, on a cluster IP: the pod network. */
@@ -506,6 +519,10 @@ export interface OperatingSystem {
   readonly cores: number;
   readonly memoryBytes: number;
   readonly addresses: readonly string[];
+  /** Covers a folder, as the caller sees it, with an empty file system in memory. */
+  mountTmpfs(path: string): void;
+  /** Returns false if `mountTmpfs` mounted nothing there. */
+  unmount(path: string): boolean;
   createNamespace(name: string): void;
   /** Ends everything that listens or is connected there; processes in it are not killed. */
   deleteNamespace(name: string): void;

@@ -32,6 +32,7 @@ export interface Mount {
   readonly containerPath: string;
   readonly hostPath: string;
   readonly readonly: boolean;
+  readonly propagation?: 'None' | 'HostToContainer' | 'Bidirectional' | undefined;
   /** The files of this image, instead of `hostPath`; it must be on the node. */
   readonly image?: string;
   readonly imageSubPath?: string;
@@ -60,6 +61,9 @@ export interface ContainerConfig {
   readonly supplementalGroups?: readonly number[];
   readonly readonlyRootfs?: boolean;
   readonly noNewPrivs?: boolean;
+  /** supplementalGroupsPolicy Strict: the image's /etc/group adds nothing. */
+  readonly hasStrictGroups?: boolean;
+  readonly hasSeccomp?: boolean;
   readonly memoryLimitBytes?: number;
   /** When present, the container finds them below /sys/fs/cgroup. */
   readonly resources?: ContainerResources;

@@ -61,6 +61,7 @@ function renderIptables(rules: readonly NatService[]): string {
     .filter(({ backends }) => backends.length === 0)
     .map((rule) => {
       const chain = rule.kind === undefined ? 'KUBE-SERVICES' : 'KUBE-EXTERNAL-SERVICES';
+      if (rule.allBackends?.length) return `${chain} ${matchOf(rule, `${rule.name} has no local endpoints`)} -j DROP`;
       return `${chain} ${matchOf(rule, `${rule.name} has no endpoints`)} -j REJECT --reject-with icmp-port-unreachable`;
     });
   const last = comment('kubernetes service nodeports; NOTE: this must be the last rule in this chain');
@@ -129,9 +130,13 @@ function nftChain(rule: NatService): string {
   return `${isLocalOnly(rule) ? 'local' : 'service'}-${hash(name, 8)}-${name}`;
 }
 
+function nftVerdict(rule: NatService): string {
+  if (rule.backends.length > 0) return `goto ${nftChain(rule)}`;
+  return rule.allBackends?.length ? 'drop' : 'goto reject-chain';
+}
+
 function renderNftables(rules: readonly NatService[], podAddresses: readonly string[]): string {
-  const verdict = (rule: NatService): string =>
-    `${rule.transport} . ${split(rule.address)[1]} : goto ${rule.backends.length === 0 ? 'reject-chain' : nftChain(rule)}`;
+  const verdict = (rule: NatService): string => `${rule.transport} . ${split(rule.address)[1]} : ${nftVerdict(rule)}`;
   const hairpins = rules.flatMap(({ transport, backends }) =>
     backends
       .map(split)

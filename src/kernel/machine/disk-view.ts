@@ -2,7 +2,7 @@
 import type { Disk, FileAttributes, Mailbox, SpawnOptions } from '../host.ts';
 import type { Task } from '../task.ts';
 import { DiskFull } from './disk-full.ts';
-import { type Mount, setgid, MachineDisk } from './disk.ts';
+import { type Tmpfs, type Mount, setgid, MachineDisk } from './disk.ts';
 import { normalisePath, isUnder, parentOf } from './path.ts';
 
 /** Replaces the prefix `from` of `path` with `to`. All paths must be normalised. */
@@ -16,6 +16,16 @@ function normaliseMount(mount: Mount): Mount {
   const path = normalisePath(mount.path);
   const source = normalisePath(mount.source);
   return path === mount.path && source === mount.source ? mount : { ...mount, path, source };
+}
+
+/** A path on the machine, with the settings of the mount that leads there. */
+type Place = Required<Omit<Mount, 'source'>>;
+
+/** The lines of /proc/PID/status that follow from the user. All processes of a container have the same one. */
+function statusText(user: SpawnOptions['user']): string {
+  const { uid = 0, gid = 0, groups = [], noNewPrivileges = false, hasSeccomp = false } = user ?? {};
+  const ids = `Uid:${`\t${uid}`.repeat(4)}\nGid:${`\t${gid}`.repeat(4)}\nGroups:\t${[...new Set([gid, ...groups])].join(' ')}\n`;
+  return `${ids}NoNewPrivs:\t${Number(noNewPrivileges)}\nSeccomp:\t${hasSeccomp ? 2 : 0}\nSeccomp_filters:\t${Number(hasSeccomp)}\n`;
 }
 
 /** A process's view of the disk, through its root folder and mounts. */
@@ -46,10 +56,45 @@ export class DiskView implements Disk {
   }
 
   private place(path: string): { readonly path: string; readonly readOnly: boolean } {
+    const place = this.locate(path);
+    const cover = this.disk.tmpfs.length === 0 ? undefined : this.coverOf(place);
+    return cover === undefined ? place : { path: moved(place.path, cover.path, cover.source), readOnly: false };
+  }
+
+  private locate(path: string): Place {
     const clean = normalisePath(path);
     for (const mount of this.mounts)
-      if (isUnder(clean, mount.path)) return { path: moved(clean, mount.path, mount.source), readOnly: mount.readOnly === true };
-    return { path: moved(clean, '/', this.root), readOnly: this.isRootReadOnly };
+      if (isUnder(clean, mount.path))
+        return {
+          path: moved(clean, mount.path, mount.source),
+          readOnly: mount.readOnly === true,
+          propagation: mount.propagation ?? 'None',
+        };
+    return { path: moved(clean, '/', this.root), readOnly: this.isRootReadOnly, propagation: this.root === '/' ? 'Bidirectional' : 'None' };
+  }
+
+  /** The tmpfs that this process sees at a place. */
+  private coverOf({ path, propagation }: Place): Tmpfs | undefined {
+    const isVisible = ({ mountedBy, isShared, olderRoots }: Tmpfs): boolean =>
+      mountedBy === this.root || (isShared && (propagation !== 'None' || !olderRoots.has(this.root)));
+    return this.disk.tmpfs.find((each) => isUnder(path, each.path) && isVisible(each));
+  }
+
+  /** `id` must be unique on the machine. */
+  mountTmpfs(at: string, id: number, olderRoots: Tmpfs['olderRoots']): void {
+    const { path, propagation } = this.locate(at);
+    const source = `/run/tmpfs/${id}`;
+    this.disk.setAttributes(source, { mode: 0o1777, medium: 'tmpfs' });
+    this.disk.tmpfs = [{ path, source, mountedBy: this.root, isShared: propagation === 'Bidirectional', olderRoots }, ...this.disk.tmpfs];
+  }
+
+  unmount(at: string): boolean {
+    const place = this.locate(at);
+    const cover = this.coverOf(place);
+    if (cover?.path !== place.path) return false;
+    this.disk.wipe(cover.source);
+    this.disk.tmpfs = this.disk.tmpfs.filter((each) => each !== cover);
+    return true;
   }
 
   /** The machine's path as this process sees it; undefined when it cannot. */
@@ -83,6 +128,7 @@ export class DiskView implements Disk {
     return this.may(4, this.place(path).path);
   }
   read(path: string): unknown {
+    if (path === '/proc/self/status' || path === '/proc/1/status') return statusText(this.user);
     return this.disk.read(this.place(path).path);
   }
   readText(path: string): string | undefined {

@@ -1,5 +1,5 @@
 // A machine's disk. All data survives a process crash; synced data also survives a power loss.
-import type { FileAttributes, Mailbox, Random, TornRecord } from '../host.ts';
+import type { FileAttributes, Mailbox, Random, SpawnOptions, TornRecord } from '../host.ts';
 import { SimMailbox } from '../mailbox.ts';
 import type { Runner } from '../runner.ts';
 import type { Task } from '../task.ts';
@@ -24,10 +24,17 @@ interface LogFile {
 }
 type File = ValueFile | LogFile;
 
-export interface Mount {
+export type Mount = NonNullable<SpawnOptions['mounts']>[number];
+
+/** A tmpfs mounted at run time. Its files live in `source`. A container is identified by its root folder. */
+export interface Tmpfs {
   readonly path: string;
   readonly source: string;
-  readonly readOnly?: boolean;
+  readonly mountedBy: string;
+  /** The machine sees it too. */
+  readonly isShared: boolean;
+  /** The containers that ran at that time. They see a shared mount only through mount propagation. */
+  readonly olderRoots: ReadonlySet<string | undefined>;
 }
 
 const torn: TornRecord = { torn: true };
@@ -51,6 +58,8 @@ export const setgid = 0o2000;
 export class MachineDisk {
   /** Whether any folder has the setgid bit. If not, writes skip that check. */
   hasGroupFolders = false;
+  /** Newest first. */
+  tmpfs: readonly Tmpfs[] = [];
   private hasAllocations = false;
   private readonly files = new Map<string, File>();
   /** All paths, kept sorted so that listing a folder needs no sort. Built on first use. */
@@ -238,6 +247,8 @@ export class MachineDisk {
 
   /** Simulates a power loss: some unsynced data is lost, and the last record may be torn. */
   crash(): void {
+    for (const { source } of this.tmpfs) this.wipe(source);
+    this.tmpfs = [];
     for (const path of [...this.dirty]) {
       const file = this.files.get(path);
       if (file === undefined) continue;

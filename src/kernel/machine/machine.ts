@@ -19,6 +19,7 @@ import type { Machine, MachineOptions } from '../world.ts';
 import { MachineDisk } from './disk.ts';
 import { SimProcess } from './process.ts';
 import { Units } from './units.ts';
+import { DiskView } from './disk-view.ts';
 
 export class SimMachine implements Machine, RoutedMachine {
   readonly name: string;
@@ -261,6 +262,11 @@ export class SimMachine implements Machine, RoutedMachine {
       cores: this.cores,
       memoryBytes: this.memoryBytes,
       addresses: this.addresses,
+      mountTmpfs: (path) => {
+        const roots = new Set([...this.table.values()].map(({ options }) => options.root));
+        new DiskView(this.disk, caller.options, caller).mountTmpfs(path, caller.id, roots);
+      },
+      unmount: (path) => new DiskView(this.disk, caller.options, caller).unmount(path),
       createNamespace: (name) => {
         if (this.namespaces.has(name)) throw new Error(`network namespace ${name} exists on ${this.name}`);
         this.namespaces.set(name, this.newNamespace(name, []));

@@ -72,18 +72,18 @@ export class RoutingTable {
   service(transport: Transport, address: string): NatService | undefined {
     return this.natIndex.get(`${transport}/${address}`);
   }
-  choose(service: NatService, client: string, nowMs: number, random: Random): string {
+  choose(service: NatService, backends: readonly string[], client: string, nowMs: number, random: Random): string {
     const seconds = service.affinitySeconds;
     const key = `${client}|${service.transport}/${service.address}`;
     if (seconds !== undefined) {
       const kept = this.sticky.get(key);
-      if (kept !== undefined && kept.untilMs > nowMs && service.backends.includes(kept.backend)) {
+      if (kept !== undefined && kept.untilMs > nowMs && backends.includes(kept.backend)) {
         kept.untilMs = nowMs + seconds * 1000;
         return kept.backend;
       }
     }
-    const { length } = service.backends;
-    const backend = service.backends[this.mode(service) === 'ipvs' ? this.nextTurn(service) % length : random.below(length)] as string;
+    const { length } = backends;
+    const backend = backends[this.mode(service) === 'ipvs' ? this.nextTurn(service) % length : random.below(length)] as string;
     if (seconds !== undefined) this.sticky.set(key, { backend, untilMs: nowMs + seconds * 1000 });
     return backend;
   }
@@ -174,13 +174,18 @@ export function route(world: RouteWorld, start: Namespace, transport: Transport,
   for (let ttl = 0; ttl < 8; ttl++) {
     const service = machine.routing.service(transport, `${ip}:${port}`);
     if (service !== undefined) {
-      if (service.backends.length === 0) {
+      const backends = (ttl === 0 && service.kind !== undefined ? service.allBackends : undefined) ?? service.backends;
+      if (backends.length === 0 && (service.allBackends?.length ?? 0) > 0) {
+        hop(machine, hostNamespace, 'lost', `${machine.routing.mode(service)}: ${service.name} has no local endpoints: DROP`);
+        return { kind: 'lost', hops, links };
+      }
+      if (backends.length === 0) {
         const dropped = ttl === 0 && start !== machine.host ? drop(start, 'egress') : undefined;
         if (dropped !== undefined) return dropped;
         hop(machine, hostNamespace, 'refused', `${machine.routing.mode(service)}: ${service.name} ${ip}:${port} has no endpoints: REJECT`);
         return { kind: 'refused', hops, links };
       }
-      const backend = machine.routing.choose(service, source, world.nowMs, world.random);
+      const backend = machine.routing.choose(service, backends, source, world.nowMs, world.random);
       hop(machine, hostNamespace, 'nat', `${machine.routing.mode(service)}: ${service.name} DNAT ${ip}:${port} -> ${backend}`);
       ({ ip, port } = splitAddress(backend));
       if (service.masquerade === true) {

@@ -8,7 +8,7 @@ import { type RuntimeConfig, simulateLatency } from './config.ts';
 import { ContainerOutput, type OutputSink } from './container-output.ts';
 import type { ContainerdEvent } from './events.ts';
 import { mountImage } from './image-mount.ts';
-import { computeImageFacts, imageUserOf, unpackNamedFiles } from './image-contents.ts';
+import { computeImageFacts, imageGroupsOf, imageUserOf, unpackNamedFiles } from './image-contents.ts';
 import { findImage, imageReference } from './image-store.ts';
 import { type LimitedContainer, MemoryLimits } from './memory-limits.ts';
 import { cgroupOf, type ContainerRecord, containerPath, findProcess, rootOf, type SandboxRecord, unlimited } from './records.ts';
@@ -91,6 +91,7 @@ export class Containers {
       ...definedFields({ argv0: 'problem' in command || command.argv0 === undefined ? undefined : command.argv0 }),
       imageEnv: found.image.env ?? {},
       ...imageUserOf(found.image, config),
+      ...imageGroupsOf(found.image, config),
       ...(isStandIn ? {} : computeImageFacts(this.#host.disk, found.image, config)),
       image: found.name,
       imageRef: imageReference(found.name, found.image),

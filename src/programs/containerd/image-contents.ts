@@ -5,10 +5,19 @@ import type { ContainerConfig } from '../../wire/cri.ts';
 import { standIn, standInUser } from '../images/image-content.ts';
 import type { ImageFacts } from '../images/image-facts.ts';
 import type { StoredImage } from './image-store.ts';
+import { parseAccounts } from '../images/accounts.ts';
 
 export function imageUserOf(image: StoredImage, config: ContainerConfig): { readonly imageUser?: number } {
   if (image.user !== undefined) return { imageUser: Number(image.user) };
   return image.isStandIn === true && config.expected?.isNonRoot === true ? { imageUser: standInUser } : {};
+}
+
+/** The groups that the image gives the container's user: the primary one first. Absent for root and for users that it does not know. */
+export function imageGroupsOf({ files, user }: StoredImage, { runAsUser }: ContainerConfig): { readonly imageGroups?: readonly number[] } {
+  const account = parseAccounts(files?.['/etc/passwd']).find(({ id }) => id !== 0 && id === (runAsUser ?? Number(user)));
+  if (account === undefined) return {};
+  const groups = parseAccounts(files?.['/etc/group']).filter(({ extra }) => extra.split(',').includes(account.name));
+  return { imageGroups: [Number(account.extra), ...groups.map(({ id }) => id)] };
 }
 
 export function computeImageFacts(disk: Disk, image: StoredImage, config: ContainerConfig): { readonly imageFacts?: ImageFacts } {

@@ -1,6 +1,6 @@
 // The process spec of a container and of commands exec'd in it: environment, root folder, mounts and user.
 import { omitEmpty } from '../../api/meta/defined-fields.ts';
-import type { User } from '../../kernel/host.ts';
+import type { SpawnOptions, User } from '../../kernel/host.ts';
 import { imageVariable } from '../images/image-facts.ts';
 import { cgroupSeenBy, type ContainerRecord, rootOf, type SandboxRecord, sandboxFolder } from './records.ts';
 
@@ -21,7 +21,7 @@ export function computeProcessSpec(record: ContainerRecord, sandbox: SandboxReco
   if (ports !== undefined) env['TERRARIUM_PORTS'] = ports;
   if (record.imageFacts !== undefined) env[imageVariable] = JSON.stringify(record.imageFacts);
   const resolvConf = sandbox.config.dns === undefined ? '/etc/resolv.conf' : `${sandboxFolder(sandbox.id)}/resolv.conf`;
-  const mounts: { path: string; source: string; readOnly?: boolean }[] = [
+  const mounts: NonNullable<SpawnOptions['mounts']>[number][] = [
     { path: '/sys/fs/cgroup', source: cgroupSeenBy(record), readOnly: true },
     { path: '/proc/1/oom_score_adj', source: `${cgroupSeenBy(record)}/oom_score_adj`, readOnly: true },
   ];
@@ -29,7 +29,13 @@ export function computeProcessSpec(record: ContainerRecord, sandbox: SandboxReco
     mounts.push({ path: '/proc/sys', source: `${sandboxFolder(sandbox.id)}/proc-sys`, readOnly: true });
   if (!record.config.mounts.some((mount) => mount.containerPath === '/etc/resolv.conf'))
     mounts.push({ path: '/etc/resolv.conf', source: resolvConf });
-  for (const mount of record.config.mounts) mounts.push({ path: mount.containerPath, source: mount.hostPath, readOnly: mount.readonly });
+  for (const mount of record.config.mounts)
+    mounts.push({
+      path: mount.containerPath,
+      source: mount.hostPath,
+      readOnly: mount.readonly,
+      ...omitEmpty({ propagation: mount.propagation }),
+    });
   return {
     env,
     hostname: sandbox.config.hostname,
@@ -41,10 +47,11 @@ export function computeProcessSpec(record: ContainerRecord, sandbox: SandboxReco
 }
 
 /** Omits the user for root, the default. */
-function userOf({ config, imageUser }: ContainerRecord): { readonly user?: User } {
+function userOf({ config, imageUser, imageGroups = [] }: ContainerRecord): { readonly user?: User } {
   const uid = config.runAsUser ?? imageUser ?? 0;
-  const gid = config.runAsGroup ?? 0;
-  const groups = config.supplementalGroups ?? [];
-  const isPlain = uid === 0 && gid === 0 && groups.length === 0 && config.noNewPrivs !== true;
-  return isPlain ? {} : { user: { uid, gid, groups, ...(config.noNewPrivs === true ? { noNewPrivileges: true } : {}) } };
+  const gid = config.runAsGroup ?? imageGroups[0] ?? 0;
+  const groups = [...(config.supplementalGroups ?? []), ...(config.hasStrictGroups === true ? [] : imageGroups.slice(1))];
+  const limits = omitEmpty({ noNewPrivileges: config.noNewPrivs, hasSeccomp: config.hasSeccomp });
+  const isPlain = uid === 0 && gid === 0 && groups.length === 0 && Object.keys(limits).length === 0;
+  return isPlain ? {} : { user: { uid, gid, groups, ...limits } };
 }

@@ -35,6 +35,8 @@ export interface ContainerRecord {
   readonly imageEnv: Readonly<Record<string, string>>;
   /** Number of the image's own user, e.g. `1234`; root when absent. */
   readonly imageUser?: number;
+  /** See `imageGroupsOf`. */
+  readonly imageGroups?: readonly number[];
   /** Set for an image with its own programs, or an unknown image. */
   readonly imageFacts?: ImageFacts;
   readonly image: string;

@@ -2,6 +2,11 @@
 // The cluster room writes these to the registries' disks. Everything else that is public is described in `known/`.
 import { localhostPairFiles } from './agnhost/localhost-pair.ts';
 
+const agnhostAccounts = {
+  '/etc/passwd': 'root:x:0:0:root:/root:/bin/sh\nuser-defined-in-image:x:1000:1000::/home/user-defined-in-image:/bin/sh\n',
+  '/etc/group': 'root:x:0:\nuser-defined-in-image:x:1000:\ngroup-defined-in-image:x:50000:user-defined-in-image\n',
+};
+
 export interface CatalogImage {
   /** `docker.io/library/nginx` */
   readonly repository: string;
@@ -82,7 +87,7 @@ function testImages(): readonly CatalogImage[] {
     more: Partial<CatalogImage> = {},
   ): CatalogImage => image(testImagePrefix + name, program, sizeMegabytes, tags, more);
   return [
-    test('agnhost', 'agnhost', 50, minors(2, 20, 80), { args: ['pause'], files: localhostPairFiles() }),
+    test('agnhost', 'agnhost', 50, minors(2, 20, 80), { args: ['pause'], files: { ...localhostPairFiles(), ...agnhostAccounts } }),
     test('busybox', 'sh', 2.2, ['1.29-1', '1.29-2', '1.29-4', '1.36.1-1', '1.37.0-1'], { commandOnly: true }),
     test('glibc-dns-testing', 'sh', 60, ['2.0.0'], { commandOnly: true }),
     test('httpd', 'httpd', 58, ['2.4.38-1', '2.4.38-2', '2.4.38-4', '2.4.39-1', '2.4.39-2', '2.4.39-4', '2.4.54-1']),

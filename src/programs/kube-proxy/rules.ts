@@ -36,20 +36,30 @@ export function computeRules(inputs: RuleInputs): readonly NatService[] {
       const transport = (port.protocol ?? 'TCP') === 'UDP' ? ('udp' as const) : ('tcp' as const);
       const all = backendsOf(slices, port.name ?? '', port.protocol ?? 'TCP', inputs.nodeName);
       const name = `${namespace}/${service.metadata.name}${port.name === undefined || port.name === '' ? '' : `:${port.name}`}`;
+      const everywhere = { allBackends: chooseBackends(all, false) };
+      const inside = spec.internalTrafficPolicy === 'Local' ? everywhere : {};
       const internal = chooseBackends(all, spec.internalTrafficPolicy === 'Local');
       for (const ip of spec.clusterIPs ?? [spec.clusterIP])
-        rules.push({ address: `${ip}:${port.port}`, transport, name, backends: internal, clusterCidr: inputs.clusterCidr, ...affinity });
+        rules.push({
+          address: `${ip}:${port.port}`,
+          transport,
+          name,
+          backends: internal,
+          clusterCidr: inputs.clusterCidr,
+          ...inside,
+          ...affinity,
+        });
       const isLocalOnly = spec.externalTrafficPolicy === 'Local';
       const external = chooseBackends(all, isLocalOnly);
       // With policy Cluster the client's address is lost: the packet may have to come back through this node.
-      const masquerade = isLocalOnly ? {} : { masquerade: true };
+      const policy = isLocalOnly ? everywhere : { masquerade: true };
       const outside = [
         ...(spec.externalIPs ?? []),
         ...(service.status?.loadBalancer?.ingress ?? []).map((each) => each.ip ?? '').filter((ip) => ip !== ''),
       ];
       for (const ip of outside) {
         const kind = spec.externalIPs?.includes(ip) ? 'external IP' : 'loadbalancer IP';
-        rules.push({ address: `${ip}:${port.port}`, kind, transport, name, backends: external, ...affinity, ...masquerade });
+        rules.push({ address: `${ip}:${port.port}`, kind, transport, name, backends: external, ...affinity, ...policy });
       }
       if (port.nodePort === undefined || port.nodePort === 0) continue;
       for (const ip of inputs.nodeAddresses)
@@ -60,7 +70,7 @@ export function computeRules(inputs: RuleInputs): readonly NatService[] {
           name,
           backends: external,
           ...affinity,
-          ...masquerade,
+          ...policy,
         });
     }
   }
@@ -98,12 +108,7 @@ function chooseBackends(all: readonly Backend[], localOnly: boolean): readonly s
 /** Names of the service ports whose rules differ. */
 export function changedNames(before: readonly NatService[], after: readonly NatService[]): readonly string[] {
   const keyed = (rules: readonly NatService[]): Map<string, string> =>
-    new Map(
-      rules.map((rule) => [
-        `${rule.transport}/${rule.address}`,
-        `${rule.name} ${rule.backends.join(',')} ${rule.affinitySeconds ?? ''} ${rule.masquerade ?? ''}`,
-      ]),
-    );
+    new Map(rules.map((rule) => [`${rule.transport}/${rule.address}`, ruleFingerprint(rule)]));
   const old = keyed(before);
   const names = new Set<string>();
   for (const rule of after) if (old.get(`${rule.transport}/${rule.address}`) !== ruleFingerprint(rule)) names.add(rule.name);
@@ -113,4 +118,4 @@ export function changedNames(before: readonly NatService[], after: readonly NatS
 }
 
 const ruleFingerprint = (rule: NatService): string =>
-  `${rule.name} ${rule.backends.join(',')} ${rule.affinitySeconds ?? ''} ${rule.masquerade ?? ''}`;
+  `${rule.name} ${rule.backends.join(',')} ${rule.affinitySeconds ?? ''} ${rule.masquerade ?? ''} ${rule.allBackends?.join() ?? ''}`;

@@ -31,7 +31,8 @@ export class UserspaceProxy {
     return rules.map((rule) => {
       const portal = this.#portals.get(keyOf(rule)) ?? this.#open(rule);
       portal.rule = rule;
-      return { ...rule, masquerade: false, backends: [`${this.#host.network.address}:${portal.listener.port}`] };
+      const backends = [`${this.#host.network.address}:${portal.listener.port}`];
+      return { ...rule, masquerade: false, backends, allBackends: backends };
     });
   }
 

@@ -147,19 +147,19 @@ export function requireNonRoot(pod: Pod, container: Container, imageUid: number)
 }
 
 /** The container's settings override the pod's. */
-function securityOf(
-  pod: Pod,
-  container: Container,
-): Pick<ContainerConfig, 'runAsUser' | 'runAsGroup' | 'supplementalGroups' | 'readonlyRootfs' | 'noNewPrivs'> {
+function securityOf(pod: Pod, container: Container): Partial<ContainerConfig> {
   const own = container.securityContext ?? {};
   const shared = pod.spec.securityContext ?? {};
   const runAsUser = own.runAsUser ?? shared.runAsUser;
+  const hasSeccomp = own.privileged !== true && ((own.seccompProfile ?? shared.seccompProfile)?.type ?? 'Unconfined') !== 'Unconfined';
   const runAsGroup = own.runAsGroup ?? shared.runAsGroup;
   const groups = [...(shared.fsGroup === undefined ? [] : [shared.fsGroup]), ...(shared.supplementalGroups ?? [])];
   return definedFields({
     runAsUser,
     runAsGroup,
     supplementalGroups: nonEmpty(groups),
+    hasStrictGroups: shared.supplementalGroupsPolicy === 'Strict' || undefined,
+    hasSeccomp: hasSeccomp || undefined,
     readonlyRootfs: own.readOnlyRootFilesystem || undefined,
     noNewPrivs: own.allowPrivilegeEscalation === false || undefined,
   });

@@ -156,6 +156,7 @@ export class PodVolumes {
         containerPath: mount.mountPath,
         hostPath: subPath === '' ? folder : this.#pinSubPath(place, `${mount.name}/${container.name}/${mounts.length}`),
         readonly: isReadOnly,
+        propagation: mount.mountPropagation,
       });
     }
     if (!mounts.some((mount) => mount.containerPath === '/etc/hosts'))

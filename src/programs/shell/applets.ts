@@ -12,9 +12,11 @@ import { routingTools } from './coreutils/routing-tools.ts';
 import { systemTools } from './coreutils/system-tools.ts';
 import { systemctl } from './coreutils/systemctl.ts';
 import { tables, textTools } from './coreutils/text-tools.ts';
-import { ssh } from './ssh.ts';
-import { fallocate } from './coreutils/fallocate.ts';
+import { scp, ssh } from './ssh.ts';
+import { dd, fallocate } from './coreutils/fallocate.ts';
 import { openssl } from './coreutils/openssl.ts';
+import { mountTools } from './coreutils/mount-tools.ts';
+import { userTools } from './coreutils/user-tools.ts';
 
 export const coreutils: readonly Program[] = [
   ...fileTools,
@@ -25,13 +27,17 @@ export const coreutils: readonly Program[] = [
   ...aptTools,
   ...networkTools,
   df,
+  dd,
   fallocate,
   ...socketTools,
   ...routingTools,
   crictl,
   journalctl,
   openssl,
+  scp,
   ssh,
+  ...mountTools,
+  ...userTools,
 ];
 
 /** main.ts adds the shells themselves. */

@@ -15,6 +15,11 @@ export function* runProgram(
   streams: Streams,
   assigned: readonly (readonly [string, string])[] = [],
 ): Task<ExitCode> {
+  // On machines everybody is root already, so sudo only runs its command.
+  if (word === 'sudo' && shell.os !== undefined) {
+    const at = args.findIndex((arg) => !arg.startsWith('-'));
+    return at < 0 ? 0 : yield* runProgram(shell, args[at] as string, args.slice(at + 1), streams, assigned);
+  }
   const { disk } = shell.host;
   const slash = word.lastIndexOf('/');
   const program = word.slice(slash + 1);

@@ -3,8 +3,9 @@ import { NetworkError } from '../../kernel/network/network-error.ts';
 import type { Connection, Host } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
 import { DnsError, resolve } from '../../wire/dns-resolver.ts';
-import { applet } from './coreutils/applet.ts';
-import { type SshReply, type SshRequest, sshPort } from './sshd.ts';
+import { applet, getopt } from './coreutils/applet.ts';
+import { copyFile, type CopyReply, type CopyRequest, type SshReply, type SshRequest, sshPort } from './sshd.ts';
+import { absolutePath } from './files.ts';
 
 const optionsWithValue = /^-[bceiFlmopEIJLDRSWw]$/;
 const failed = 255;
@@ -28,6 +29,33 @@ export const ssh = applet('ssh', function* (host, args) {
   else if (command === '') host.output.error(`logout\nConnection to ${name} closed.\n`);
   return code ?? failed;
 });
+
+/** Copies single files. Either side may be `host:path`. */
+export const scp = applet('scp', function* (host, args) {
+  const { operands } = getopt(args, 'i:o:P:');
+  if (operands.length < 2) {
+    host.output.error('usage: scp [host:]source ... [host:]target\n');
+    return 1;
+  }
+  for (const source of operands.slice(0, -1)) {
+    const read = yield* copyAt(host, source, {});
+    const file = { value: read.value, name: source.replace(/^.*[:/]/, '') };
+    const { problem } = read.problem === undefined ? yield* copyAt(host, operands.at(-1) ?? '', file) : read;
+    if (problem === undefined) continue;
+    host.output.error(`scp: ${problem}\n`);
+    return 1;
+  }
+  return 0;
+});
+
+function* copyAt(host: Host, place: string, file: Omit<CopyRequest, 'path'>): Task<CopyReply> {
+  const [, machine, path = ''] = /^(?:[^@/:]*@)?([^/:]+):(.*)$/.exec(place) ?? [];
+  if (machine === undefined) return yield* copyFile(host.disk, { ...file, path: absolutePath(host, place) });
+  const connection = yield* connect(host, machine);
+  connection?.send({ ...file, path: absolutePath(host, path.replace(/^~/, '.'), '/root') }, 'scp');
+  const reply = connection && ((yield* connection.receive()) as CopyReply | undefined);
+  return reply ?? { problem: 'Connection closed' };
+}
 
 function* connect(host: Host, name: string): Task<Connection | undefined> {
   try {

@@ -1,11 +1,15 @@
-// sshd: starts a shell for each connection. It is the only file here that loads with the cluster; the shell loads lazily.
-import type { Connection, Mailbox, PrivilegedHost, Program } from '../../kernel/host.ts';
+// sshd: starts a shell for each connection. It loads with the cluster; the shell loads lazily.
+import type { Connection, Disk, Mailbox, PrivilegedHost, Program } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
+import { isFolder, whyUnreadable } from './files.ts';
 
 export const sshPort = 22;
 
 /** From ssh: the first message opens the session; then the input, piece by piece, as the shell asks for it. */
 export type SshRequest = { readonly command: string | undefined } | { readonly input: string | undefined };
+/** From scp: reads a file, or writes `value` to `path`. If that is a folder, the file gets `name`. */
+export type CopyRequest = { readonly path: string; readonly name?: string; readonly value?: unknown };
+export type CopyReply = { readonly value?: unknown; readonly problem?: string };
 export type SshReply =
   | { readonly text: string; readonly stream: 'stdout' | 'stderr' }
   /** The shell wants to read. */
@@ -25,8 +29,9 @@ export const sshd: Program = {
   },
 };
 
-function* serve({ os, hostname, tasks }: PrivilegedHost, connection: Connection): Task<void> {
-  const opened = (yield* connection.receive()) as SshRequest | undefined;
+function* serve({ os, disk, hostname, tasks }: PrivilegedHost, connection: Connection): Task<void> {
+  const opened = (yield* connection.receive()) as SshRequest | CopyRequest | undefined;
+  if (opened !== undefined && 'path' in opened) connection.send(yield* copyFile(disk, opened), 'scp');
   if (opened === undefined || !('command' in opened)) return connection.close();
   const { command } = opened;
   const input = tasks.mailbox<string>();
@@ -46,6 +51,24 @@ function* serve({ os, hostname, tasks }: PrivilegedHost, connection: Connection)
   if (shell.exit === undefined) shell.signal('SIGKILL');
   else reply({ exitCode: shell.exit.code });
   connection.close();
+}
+
+export function* copyFile(disk: Disk, { path, name, value }: CopyRequest): Task<CopyReply> {
+  if (value === undefined) {
+    const found = disk.mayRead(path) ? disk.read(path) : undefined;
+    // A log file is an array that goes on growing.
+    return found === undefined
+      ? { problem: `${path}: ${whyUnreadable(disk, path)}` }
+      : { value: Array.isArray(found) ? [...found] : found };
+  }
+  const target = isFolder(disk, path) ? `${path}/${name}` : path;
+  try {
+    disk.write(target, value);
+  } catch (error) {
+    return { problem: (error as Error).message };
+  }
+  yield* disk.sync(target);
+  return {};
 }
 
 function* receive(connection: Connection, input: Mailbox<string>): Task<void> {

@@ -1,23 +1,51 @@
-// fallocate: creates a file that takes up disk space and has no content. It is the way to fill a disk here.
-import type { Program } from '../../../kernel/host.ts';
+// fallocate and dd: create a file that takes up disk space and has no content. They are the way to fill a disk here.
+import type { Host, Program } from '../../../kernel/host.ts';
 import { rootDisk } from '../../images/root-disk.ts';
 import { absolutePath, isFolder } from '../files.ts';
 import { getopt, simple } from './applet.ts';
 
-export const fallocate: Program = simple('fallocate', (host, args) => {
-  const fail = (text: string): number => {
-    host.output.error(`fallocate: ${text}\n`);
-    return 1;
-  };
-  const { values, operands } = getopt(args, 'l:');
-  const length = /^(\d+)(?:([KMGT])(iB|B)?)?$/i.exec(values.get('l') ?? values.get('length') ?? '');
-  if (length === null || operands[0] === undefined) return fail('usage: fallocate -l LENGTH[K|M|G|T] FILE');
-  let allocatedBytes = Number(length[1]);
-  for (let power = ' KMGT'.indexOf(length[2]?.toUpperCase() ?? ' '); power > 0; power--) allocatedBytes *= length[3] === 'B' ? 1000 : 1024;
-  if (allocatedBytes > rootDisk.sizeBytes - rootDisk.systemBytes) return fail('fallocate failed: No space left on device');
-  const path = absolutePath(host, operands[0]);
-  if (isFolder(host.disk, path)) return fail(`cannot open ${operands[0]}: Is a directory`);
+/** `10M` in bytes; NaN if the text is no size. */
+function parseSize(text = ''): number {
+  const [, digits, unit = ' ', suffix] = /^(\d+)(?:([KMGT])(iB|B)?)?$/i.exec(text) ?? [];
+  let bytes = Number(digits);
+  for (let power = ' KMGT'.indexOf(unit.toUpperCase()); power > 0; power--) bytes *= suffix === 'B' ? 1000 : 1024;
+  return bytes;
+}
+
+/** Returns the error, if any. */
+function allocate(host: Host, file: string, allocatedBytes: number): string | undefined {
+  const path = absolutePath(host, file);
+  if (path === '/dev/null') return undefined;
+  if (allocatedBytes > rootDisk.sizeBytes - rootDisk.systemBytes) return 'No space left on device';
+  if (isFolder(host.disk, path)) return 'Is a directory';
   if (host.disk.read(path) === undefined) host.disk.write(path, '');
   host.disk.setAttributes(path, { allocatedBytes });
-  return 0;
+  return undefined;
+}
+
+export const fallocate: Program = simple('fallocate', (host, args) => {
+  const { values, operands } = getopt(args, 'l:');
+  const bytes = parseSize(values.get('l') ?? values.get('length'));
+  if (Number.isNaN(bytes) || operands[0] === undefined) {
+    host.output.error('fallocate: usage: fallocate -l LENGTH[K|M|G|T] FILE\n');
+    return 1;
+  }
+  const problem = allocate(host, operands[0], bytes);
+  if (problem !== undefined) host.output.error(`fallocate: fallocate failed: ${problem}\n`);
+  return problem === undefined ? 0 : 1;
+});
+
+export const dd: Program = simple('dd', (host, args) => {
+  const value = (name: string): string | undefined => args.find((arg) => arg.startsWith(`${name}=`))?.slice(name.length + 1);
+  const [file, count] = [value('of'), parseSize(value('count'))];
+  const bytes = parseSize(value('bs') ?? '512') * count;
+  if (!/^\/dev\/(zero|u?random)$/.test(value('if') ?? '') || file === undefined || Number.isNaN(bytes)) {
+    host.output.error('dd: Terrarium has only this form: dd if=/dev/zero of=FILE bs=SIZE count=N\n');
+    return 1;
+  }
+  const problem = allocate(host, file, bytes);
+  host.output.error(
+    problem === undefined ? `${count}+0 records in\n${count}+0 records out\n` : `dd: error writing '${file}': ${problem}\n`,
+  );
+  return problem === undefined ? 0 : 1;
 });

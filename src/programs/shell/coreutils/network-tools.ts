@@ -171,7 +171,10 @@ const nc = applet('nc', function* (host, args) {
     connection.close();
     return 0;
   } catch (error) {
-    if (error instanceof DnsError) host.output.error(`nc: bad address '${name}'\n`);
+    // UDP has no handshake that could fail: the datagram just gets no answer.
+    if (flags.has('u') && !flags.has('z') && error instanceof NetworkError && error.code === 'ECONNREFUSED')
+      yield* host.clock.sleep(Number(values.get('w') ?? 1) * 1000);
+    else if (error instanceof DnsError) host.output.error(`nc: bad address '${name}'\n`);
     else if (error instanceof NetworkError) {
       const reasons: Record<string, string> = { ECONNREFUSED: 'Connection refused', ETIMEDOUT: 'Operation timed out' };
       host.output.error(`nc: ${name} (${port}): ${reasons[error.code] ?? 'Host is unreachable'}\n`);

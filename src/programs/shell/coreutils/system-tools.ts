@@ -241,23 +241,6 @@ export const systemTools: readonly Program[] = [
   watch,
   timeout,
   time,
-  simple('whoami', (host) => {
-    if (host.user.uid === 0) host.output.write('root\n');
-    else host.output.error(`whoami: unknown uid ${host.user.uid}\n`);
-    return host.user.uid === 0 ? 0 : 1;
-  }),
-  simple('id', (host, args) => {
-    const { uid, gid, groups } = host.user;
-    const named = (id: number): string => (id === 0 ? '0(root)' : String(id));
-    const all = [...new Set([gid, ...groups])];
-    let text: string;
-    if (args.includes('-u')) text = String(uid);
-    else if (args.includes('-g')) text = String(gid);
-    else if (args.includes('-G')) text = all.join(' ');
-    else text = `uid=${named(uid)} gid=${named(gid)} groups=${all.map(named).join(',')}`;
-    host.output.write(`${text}\n`);
-    return 0;
-  }),
   simple('sysctl', (host, args) => {
     let code = 0;
     for (const name of getopt(args, '').operands) {
@@ -297,11 +280,6 @@ export const systemTools: readonly Program[] = [
     const result = String(operator === undefined ? left : (results[operator] ?? ''));
     host.output.write(`${result}\n`);
     return result === '' || result === '0' ? 1 : 0;
-  }),
-  simple('mount', (host, args) => {
-    if (args.includes('-t') && !args.includes('cgroup2')) return 0;
-    host.output.write('cgroup on /sys/fs/cgroup type cgroup2 (ro,nosuid,nodev,noexec,relatime)\n');
-    return 0;
   }),
   words('nproc', (host) => String(osOf(host)?.cores ?? 1)),
   words(
