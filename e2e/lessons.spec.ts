@@ -1,5 +1,8 @@
 // Every lesson and incident from its first to its last screen in the built page, by mouse or by touch, with "Show me" for each task.
+import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { strFromU8, unzipSync } from 'fflate';
+import { parseLesson } from '../src/lesson/parse-lesson.ts';
 import { folders, readOrder } from '../src/lesson/testing/folders.ts';
 import { expect, Terrarium, test } from './page.ts';
 
@@ -13,35 +16,39 @@ interface Target {
   readonly y: number;
 }
 
-/** Runs in the page. Finds the button that leads on, if nothing covers it. Only a question's options may need scrolling. */
-function findTarget(pressed: readonly string[]): Target | 'finished' | undefined {
-  const card = document.querySelector<HTMLElement>('[data-lesson-phase]');
-  if (card?.dataset['lessonPhase'] === 'finished') return 'finished';
-  const step = card?.querySelector<HTMLElement>('[data-step]')?.dataset['step'];
-  for (const selector of ['[data-next]', '[data-check-order]', '[data-option]', '[data-show-me]']) {
-    const button = card?.querySelector(`button${selector}:enabled`);
-    const key = `${step} ${selector}`;
-    if (button === undefined || button === null || (selector !== '[data-next]' && pressed.includes(key))) continue;
-    if (button.closest('footer') === null) button.scrollIntoView({ block: 'nearest' });
-    const box = button.getBoundingClientRect();
-    const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
-    return button.contains(document.elementFromPoint(x, y)) ? { key, x, y } : undefined;
+/** Runs in the page. Waits for the button that leads on, uncovered. Only a question's options may need scrolling. */
+async function findTarget(pressed: readonly string[]): Promise<Target | 'finished'> {
+  for (const began = performance.now(); ; await new Promise((next) => setTimeout(next, 8))) {
+    const card = document.querySelector<HTMLElement>('[data-lesson-phase]');
+    if (card?.dataset['lessonPhase'] === 'finished') return 'finished';
+    if (performance.now() - began > 60_000) throw new Error(`stuck after ${pressed.at(-1)}:\n${card?.innerText}`);
+    const step = card?.querySelector<HTMLElement>('[data-step]')?.dataset['step'];
+    for (const selector of ['[data-next]', '[data-check-order]', '[data-option]', '[data-show-me]']) {
+      const button = card?.querySelector(`button${selector}:enabled`);
+      const key = `${step} ${selector}`;
+      if (button === undefined || button === null || (selector !== '[data-next]' && pressed.includes(key))) continue;
+      if (button.closest('footer') === null) button.scrollIntoView({ block: 'nearest' });
+      const box = button.getBoundingClientRect();
+      const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+      if (button.contains(document.elementFromPoint(x, y))) return { key, x, y };
+    }
   }
-  return undefined;
 }
 
 async function playToEnd({ page, phone }: Terrarium): Promise<void> {
   const pressed: string[] = [];
   for (;;) {
-    const found = await page.waitForFunction(findTarget, pressed, { polling: 20, timeout: 60_000 }).catch(async () => {
-      throw new Error(`stuck after ${pressed.at(-1)}:\n${await page.locator('[data-lesson-phase]').innerText()}`);
-    });
-    const target = await found.jsonValue();
-    if (typeof target !== 'object') return;
+    const target = await page.evaluate(findTarget, pressed);
+    if (target === 'finished') return;
     pressed.push(target.key);
     await (phone ? page.touchscreen.tap(target.x, target.y) : page.mouse.click(target.x, target.y));
   }
 }
+
+/** Without a GPU, painting costs more than a lesson does. The picture's components still run, and other tests look at it. */
+const lessPainting = `
+  #cluster { content-visibility: hidden }
+  * { box-shadow: none !important; background-image: none !important; transition: none !important }`;
 
 const taken = (page: Page, id: string) => page.locator(`[data-lesson-taken="${id}"]`);
 
@@ -51,6 +58,7 @@ test.describe('played', { tag: '@lessons' }, () => {
   test.beforeAll(async ({ browser }, info) => {
     shared = new Terrarium(await browser.newPage({ reducedMotion: 'reduce' }), info.project.name);
     await shared.open();
+    await shared.page.addStyleTag({ content: lessPainting });
   });
   test.afterAll(() => shared.page.close());
 
@@ -76,34 +84,67 @@ test('a command in a lesson shows its output, and a reload keeps the step', asyn
   await expect(page.locator('[data-step="predict"]')).toBeVisible();
 });
 
+test('a cluster that was wrecked in an earlier step is put back, and the last screen has a live cluster', async ({ terrarium }) => {
+  const { page } = terrarium;
+  await terrarium.open('?lesson=rollout&step=2');
+  await page.locator('[data-step="predict"] [data-option]').first().click();
+  await terrarium.type('rm .kube/config; echo $((6 * 7))');
+  await expect(terrarium.terminal).toContainText('42');
+  await terrarium.picture();
+  await taken(page, 'rollout').locator('[data-next]').click();
+  await page.locator('[data-show-me]').click();
+  await terrarium.press('lesson:obstacle.repair');
+  await expect(page.locator('[data-step="bad"] [data-guess]')).toBeVisible();
+  await playToEnd(terrarium);
+  await expect(page.locator('iframe')).toHaveCount(0);
+  await page.locator('[data-scene] button').click();
+  await expect(page.frameLocator('[data-scene] iframe').locator('[data-subtitle][data-at="1"]')).toBeVisible({ timeout: 60_000 });
+});
+
 test('a link carries progress, and adds to what the device has', async ({ terrarium }) => {
   const { page } = terrarium;
   await terrarium.open('#progress=one-computer,no-such-lesson');
   await expect(page.locator('[data-lesson="one-computer"]')).toHaveAttribute('data-done', 'true');
-  await terrarium.open('#progress=dns');
+  await terrarium.open('#progress=dns,declare:less');
   await expect(page.locator('[data-lesson="dns"]')).toHaveAttribute('data-done', 'true');
   await terrarium.press('lesson:course.carry');
-  await expect(page.getByRole('textbox', { name: terrarium.t('lesson:course.carry') })).toHaveValue(/#progress=one-computer,dns$/);
+  await expect(page.getByRole('textbox', { name: terrarium.t('lesson:course.carry') })).toHaveValue(
+    /#progress=one-computer,dns,declare:less$/,
+  );
+  await page.locator('[data-lesson="declare"]').click();
+  await expect(page.locator('[data-step="less"] [data-goal-picture] [data-kind="surplus"]')).toHaveCount(3);
 });
 
-test('today’s incident, solved by hand, gives a result and a streak', async ({ terrarium }) => {
+test('today’s incident, solved by hand, gives a result, a streak and a replay link', async ({ terrarium }) => {
   const { page } = terrarium;
   const incidents = [...folders].flatMap(([id, folder]) => (folder.includes('_incidents') ? [id] : [])).toSorted();
   const day = 1000 * incidents.length + incidents.indexOf('all-green');
   await page.addInitScript((ms) => void (Date.now = () => ms), day * 86_400_000);
   await terrarium.open('#lesson=today');
   await expect(taken(page, 'all-green').locator('[data-check="well"]')).toHaveAttribute('data-state', 'red');
+  await terrarium.type('kubectl get networkpolicies -A');
+  await expect(terrarium.terminal).toContainText('internal-only');
   await terrarium.type('kubectl delete networkpolicy internal-only -n kube-system');
   await terrarium.picture();
   await page.locator('[data-skip-wait]').click();
   await expect(page.locator('[data-seen]')).toBeVisible({ timeout: 60_000 });
   await playToEnd(terrarium);
-  await expect(taken(page, 'all-green').getByRole('button', { name: 'delete networkpolicy' })).toBeVisible();
+  const milestones = page.locator('[data-milestone]');
+  await expect(milestones).toHaveCount(5);
+  await expect(page.locator('[data-milestone="mended"]')).toContainText('delete networkpolicy');
+  const night = await milestones.allTextContents();
+  await terrarium.press('lesson:onCall.copyReplay');
+  const link = await page.getByRole('textbox', { name: terrarium.t('lesson:onCall.copyReplay') }).inputValue();
   await terrarium.press('lesson:onCall.copyResult');
   await expect(page.getByRole('textbox', { name: terrarium.t('lesson:onCall.copyResult') })).toHaveValue(/^Terrarium .+, \D*[1-9]/);
   await page.locator('[data-all-lessons]').click();
   await page.locator('[data-shelf="onCall"]').click();
   await expect(page.getByText(terrarium.t('lesson:onCall.streak', { count: 1 }))).toBeVisible();
+  await page.goto('about:blank');
+  await page.goto(link);
+  await expect(milestones).toHaveText(night);
+  await terrarium.press('lesson:onCall.replay');
+  await expect(page.locator('#cluster')).toHaveAttribute('data-past', 'true');
 });
 
 test('a teacher records a lesson, and its link plays it with HTML as text', async ({ terrarium }) => {
@@ -120,6 +161,10 @@ test('a teacher records a lesson, and its link plays it with HTML as text', asyn
   const html = '<img src=x onerror=alert(1)>';
   await text.fill((await text.inputValue()).replace(terrarium.t('lesson:write.draft.intro'), html));
   await expect(page.locator('[data-preview]')).toContainText(html);
+  const [download] = await Promise.all([page.waitForEvent('download'), terrarium.press('lesson:write.download')]);
+  const folder = Object.entries(unzipSync(readFileSync(await download.path()))).filter(([path]) => !path.endsWith('/'));
+  const files = Object.fromEntries(folder.map(([path, bytes]) => [path.replace('my-lesson/', ''), strFromU8(bytes)]));
+  expect(JSON.stringify(parseLesson(files).value)).toContain(html);
   await terrarium.press('lesson:write.copy');
   const link = await page.getByRole('textbox', { name: terrarium.t('lesson:write.copy') }).inputValue();
   await page.goto('about:blank');

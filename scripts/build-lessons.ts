@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import type { Lesson } from '../src/lesson/lesson.ts';
 import { parseLesson } from '../src/lesson/parse-lesson.ts';
-import { filesOf, folders, readOrder } from '../src/lesson/testing/folders.ts';
+import { filesOf, folders, readGlossary, readOrder } from '../src/lesson/testing/folders.ts';
 
 const stages = readOrder();
 const course = stages.flatMap((stage) => stage.lessons);
@@ -20,5 +20,5 @@ if (errors.length > 0) {
   process.exit(1);
 }
 mkdirSync('src/lesson/generated', { recursive: true });
-writeFileSync('src/lesson/generated/lessons.json', JSON.stringify({ stages, lessons }));
+writeFileSync('src/lesson/generated/lessons.json', JSON.stringify({ stages, lessons, terms: readGlossary() }));
 console.log(`${course.length} lessons, ${folders.size - course.length} incidents`);

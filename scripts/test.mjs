@@ -117,6 +117,8 @@ const stages = [
     count: countUnit,
   },
   { name: 'e2e-elsewhere', after: ['build'], run: (name) => browse(name, elsewhere), count: countWalks },
+  { name: 'lessons', after: ['generate'], run: (name) => run(name, 'npm run -s lessons'), count: countLines },
+  { name: 'lessons-by-touch', after: ['build'], run: (name) => browse(name, '--project phone-ko --grep @lessons'), count: countWalks },
   {
     name: 'simulate',
     after: ['generate'],

@@ -22,6 +22,14 @@ steps:
       - {id: down, machines: {role: master, on: false, count: 3}}
       - {id: served, http: {target: web.default, success: ">=99", seconds: 20}, while: down, for: 10s}
     solution: [{power-off: m1-k8s}, {power-off: m2-k8s}, {power-off: m3-k8s}, {wait: 60s}]
+  - id: change
+    checks:
+      - {id: failed, printed: [Unable to connect, was refused]}
+    solution: [{run: kubectl scale deployment web --replicas=4}, {wait: 14s}]
+  - id: crash
+    checks:
+      - {id: again, restarted: {process: nginx}, for: 3s}
+    solution: [{run: ssh w1-k8s pkill -KILL nginx}, {wait: 30s}]
   - id: worker
     checks:
       - {id: hurt, http: {target: web.default, success: "<90", seconds: 60}, for: 30s}

@@ -14,13 +14,13 @@ steps:
     checks:
       - {id: admin, printed: kubernetes-admin}
     solution:
-      - run: kubectl auth whoami
+      - run: kubectl auth whoami | grep Username
       - wait: 5s
   - id: kubelet
     checks:
-      - {id: node, printed: "system:node:w1-k8s"}
+      - {id: node, shown: "system:node:w1-k8s"}
     solution:
-      - run: ssh w1-k8s kubectl --kubeconfig=/etc/kubernetes/kubelet.conf auth whoami
+      - run: ssh w1-k8s kubectl --kubeconfig=/etc/kubernetes/kubelet.conf auth whoami | grep Username
       - wait: 5s
   - id: predict
     ask: {options: [account, signed], answer: signed, shown-by: issue}
@@ -28,7 +28,7 @@ steps:
     checks:
       - {id: jane, printed: jane}
     solution:
-      - run: ssh m-k8s kubeadm kubeconfig user --client-name=jane --validity-period=20s > jane.conf && kubectl --kubeconfig=jane.conf auth whoami
+      - run: ssh m-k8s kubeadm kubeconfig user --client-name=jane --validity-period=20s > jane.conf && kubectl --kubeconfig=jane.conf auth whoami | grep Username
       - wait: 10s
   - id: expire
     checks:

@@ -29,6 +29,7 @@ steps:
       - wait: 100s
   - id: restart
     checks:
+      - {id: new, repaired: {selector: app=web}}
       - {id: green, printed: variable=green}
     solution:
       - run: "kubectl rollout restart deploy/web && kubectl rollout status deploy/web && sleep 3 && kubectl exec deploy/web -- sh -c 'echo variable=$COLOR'"

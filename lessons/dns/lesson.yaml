@@ -25,12 +25,12 @@ steps:
     solution: [{run: kubectl scale deployment coredns -n kube-system --replicas=0}, {wait: 20s}]
   - id: fails
     checks:
-      - {id: timeout, printed: exit code 28}
+      - {id: timeout, printed: [exit code 28, timed out]}
     solution: [{run: kubectl exec deploy/web -- curl -sI --max-time 3 http://web}, {wait: 20s}]
   - id: address
     checks:
-      - {id: answered, printed: 200 OK}
-    solution: [{run: "kubectl exec deploy/web -- curl -sI http://$(kubectl get service web -o jsonpath='{.spec.clusterIP}')"}, {wait: 5s}]
+      - {id: answered, printed: [200 OK, Welcome to nginx]}
+    solution: [{run: "kubectl exec deploy/web -- curl -sI http://10.96.0.80"}, {wait: 5s}]
   - id: back
     checks:
       - {id: two, pods: {namespace: kube-system, selector: k8s-app=kube-dns, mark: ready, count: 2}}

@@ -1,7 +1,7 @@
 format: 1
 id: hidden-masters
 k8s: "1.36"
-minutes: 7
+minutes: 9
 needs: [all-masters-down, services]
 covers: [managed-clusters, load-balancer]
 setup:
@@ -21,12 +21,13 @@ steps:
       - wait: 5s
   - id: system
     checks:
-      - {id: listed, printed: aws-node}
+      - {id: listed, shown: aws-node}
     solution:
       - run: kubectl get pods -n kube-system
       - wait: 5s
   - id: balancer
     checks:
+      - {id: there, object: {kind: Service, name: web}}
       - {id: named, printed: elb.amazonaws.com}
     solution:
       - run: kubectl expose deployment web --port=80 --type=LoadBalancer
@@ -39,5 +40,15 @@ steps:
     solution:
       - run: "kubectl set image deployment web nginx=nginx:1.99"
       - wait: 40s
+  - id: aks
+    cluster: aks
+    checks:
+      - {id: listed, shown: azure-cns}
+    solution: [{run: kubectl get daemonsets -n kube-system -o name}, {wait: 5s}]
+  - id: gke
+    cluster: gke
+    checks:
+      - {id: listed, shown: pdcsi-node}
+    solution: [{run: kubectl get daemonsets -n kube-system -o name}, {wait: 5s}]
   - id: theirs
     ask: {options: [deleted, etcd, policy], answer: etcd}

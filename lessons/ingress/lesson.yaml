@@ -1,7 +1,7 @@
 format: 1
 id: ingress
 k8s: "1.36"
-minutes: 7
+minutes: 10
 needs: [services]
 covers: [ingress, gateway]
 setup:
@@ -43,4 +43,17 @@ steps:
       - run: "curl -sS -H 'Host: blog.example' w1-k8s:30080"
       - wait: 10s
   - id: gateway
-    ask: {options: [built, needed], answer: needed}
+    checks:
+      - {id: ready, pods: {namespace: traefik, selector: app=traefik, mark: ready}, for: 2s}
+    solution: [{apply: gateway-api.yaml}, {wait: 60s}]
+  - id: split
+    checks:
+      - {id: route, object: {kind: HTTPRoute, name: shop}}
+      - {id: both, pods: {mark: ready, count: ">=5"}, for: 3s}
+    solution: [{apply: gateway-routes.yaml}, {wait: 60s}]
+  - id: count
+    checks:
+      - {id: new, printed: "Version: 2"}
+    solution:
+      - run: "for n in $(seq 30); do curl -s -H 'Host: shop.example' w1-k8s:30081; done | grep Version | sort | uniq -c"
+      - wait: 10s

@@ -13,7 +13,7 @@ setup:
 steps:
   - id: look
     checks:
-      - {id: found, printed: /registry/deployments/default/web}
+      - {id: found, shown: /registry/deployments/default/web}
     hints:
       - {after: 40s, id: h1}
     solution: [{run: "kubectl exec -n kube-system etcd-m-k8s -- etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key get /registry/deployments --prefix --keys-only"}, {wait: 5s}]
@@ -33,5 +33,5 @@ steps:
     solution: [{run: kubectl replace -f mine.yaml}, {wait: 5s}]
   - id: again
     checks:
-      - {id: replaced, printed: deployment.apps/web replaced}
+      - {id: replaced, printed: [web replaced, web edited, web configured]}
     solution: [{run: "kubectl get deployment web -o yaml | kubectl replace -f -"}, {wait: 5s}]

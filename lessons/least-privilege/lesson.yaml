@@ -27,6 +27,7 @@ steps:
     ask: {options: [deny, remove], answer: remove, shown-by: revoke}
   - id: revoke
     checks:
+      - {id: gone, object: {kind: ClusterRoleBinding, name: status, exists: false}}
       - {id: refused, printed: pods is forbidden}
     solution:
       - run: kubectl delete clusterrolebinding status
@@ -41,6 +42,7 @@ steps:
       - wait: 5s
   - id: bind
     checks:
+      - {id: bound, objects: {kind: RoleBinding}}
       - {id: pods, printed: Running}
       - {id: secrets, printed: secrets is forbidden}
     solution:

@@ -26,6 +26,7 @@ steps:
       - wait: 60s
   - id: quota
     checks:
+      - {id: set, objects: {kind: ResourceQuota}}
       - {id: refused, printed: exceeded quota}
     solution:
       - run: kubectl create quota team --hard=pods=5

@@ -26,10 +26,14 @@ steps:
     solution: [{run: kubectl apply -f web.yaml -n shop}, {wait: 20s}]
   - id: call
     checks:
-      - {id: answered, printed: 200 OK}
+      - {id: answered, printed: [200 OK, Welcome to nginx]}
     solution: [{run: kubectl exec deploy/web -- curl -sI http://web.shop}, {wait: 5s}]
   - id: delete
     checks:
       - {id: gone, object: {kind: Namespace, name: shop, exists: false}}
       - {id: stays, pods: {selector: app=web, mark: ready, count: 1}, while: gone}
     solution: [{run: kubectl delete namespace shop}, {wait: 60s}]
+  - id: system
+    checks:
+      - {id: listed, printed: kube-scheduler}
+    solution: [{run: "kubectl get pods -n kube-system -o custom-columns=OWNER:.metadata.ownerReferences..kind,POD:.metadata.name"}, {wait: 5s}]

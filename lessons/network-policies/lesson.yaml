@@ -13,7 +13,7 @@ setup:
 steps:
   - id: open
     checks:
-      - {id: answered, printed: 200 OK}
+      - {id: answered, printed: [200 OK, Welcome to nginx]}
     solution:
       - run: kubectl exec deploy/blog -- curl -sI -m 3 pay
       - wait: 10s
@@ -21,7 +21,8 @@ steps:
     ask: {options: [open, blocked], answer: blocked, shown-by: wall}
   - id: wall
     checks:
-      - {id: timeout, printed: exit code 28}
+      - {id: policy, objects: {kind: NetworkPolicy, count: ">=1"}}
+      - {id: timeout, printed: [exit code 28, timed out]}
     solution:
       - apply: allow-shop.yaml
       - wait: 2s
@@ -29,13 +30,14 @@ steps:
       - wait: 10s
   - id: shop
     checks:
-      - {id: answered, printed: 200 OK}
+      - {id: answered, printed: [200 OK, Welcome to nginx]}
     solution:
       - run: kubectl exec deploy/shop -- curl -sI -m 3 pay
       - wait: 10s
   - id: egress
     checks:
-      - {id: timeout, printed: exit code 28}
+      - {id: policy, objects: {kind: NetworkPolicy, count: ">=2"}}
+      - {id: timeout, printed: [exit code 28, timed out]}
     solution:
       - apply: shop-egress.yaml
       - wait: 2s
@@ -43,7 +45,7 @@ steps:
       - wait: 20s
   - id: dns
     checks:
-      - {id: answered, printed: 200 OK}
+      - {id: answered, printed: [200 OK, Welcome to nginx]}
     solution:
       - apply: allow-dns.yaml
       - wait: 2s

@@ -9,7 +9,19 @@ setup:
   seed: 30
   apply: [web.yaml]
   do:
-    - run: "kubectl cordon w1-k8s w2-k8s w3-k8s && kubectl set image deployment web nginx=ngnix:1.27 && kubectl set selector service web app=wbe"
+    - one-of:
+        - run: kubectl cordon w1-k8s w2-k8s w3-k8s
+        - run: kubectl taint node w1-k8s w2-k8s w3-k8s repair:NoSchedule
+        - run: kubectl cordon w1-k8s && kubectl taint node w2-k8s w3-k8s repair:NoSchedule
+    - wait: 2s
+    - one-of:
+        - run: kubectl set image deployment web nginx=ngnix:1.27
+        - run: kubectl set image deployment web nginx=nginx:12.7
+        - run: kubectl create configmap settings --from-literal=A=1 && kubectl set env deployment web --from=configmap/settings && kubectl delete configmap settings
+    - one-of:
+        - run: kubectl set selector service web app=wbe
+        - run: "kubectl patch service web -p '{\"spec\":{\"ports\":[{\"port\":80,\"targetPort\":8080}]}}'"
+        - run: kubectl set selector service web app=web-old
     - traffic: {target: web.default, rate: 5}
     - wait: 15s
   until:
@@ -19,7 +31,7 @@ steps:
     ask: {options: [image, node], answer: node}
   - id: look
     checks:
-      - {id: found, printed: unschedulable}
+      - {id: found, shown: nodes are available}
     solution:
       - run: kubectl events --types=Warning | tail -1
       - wait: 5s
@@ -28,8 +40,12 @@ steps:
       - {id: placed, pods: {selector: app=web, not-node: none, count: 3}}
     hints:
       - {after: 30s, tries: 3, id: h1}
+      - {after: 60s, tries: 5, id: h2}
     solution:
-      - run: kubectl uncordon w1-k8s w2-k8s w3-k8s
+      - one-of:
+          - run: kubectl uncordon w1-k8s w2-k8s w3-k8s
+          - run: kubectl taint node w1-k8s w2-k8s w3-k8s repair-
+          - run: kubectl uncordon w1-k8s; kubectl taint node w2-k8s w3-k8s repair-
       - wait: 30s
   - id: image
     checks:
@@ -38,9 +54,9 @@ steps:
       - {after: 30s, tries: 3, id: h1}
       - {after: 60s, tries: 5, id: h2}
     solution:
-      - run: "kubectl set image deployment web nginx=nginx:1.27"
+      - run: kubectl rollout undo deployment web
       - wait: 60s
-    also: [[{run: kubectl rollout undo deployment web}, {wait: 60s}]]
+    also: [[{run: "kubectl set image deployment web nginx=nginx:1.27"}, {wait: 60s}]]
   - id: predict
     ask: {options: [pods, users], answer: users}
   - id: service
@@ -50,5 +66,5 @@ steps:
       - {after: 30s, tries: 3, id: h1}
       - {after: 60s, tries: 5, id: h2}
     solution:
-      - run: kubectl set selector service web app=web
+      - apply: web.yaml
       - wait: 40s

@@ -22,5 +22,5 @@ steps:
     solution: [{traffic: {target: web.default, rate: 10}}, {wait: 15s}]
   - id: network
     checks:
-      - {id: answered, printed: "200 OK"}
+      - {id: answered, printed: [200 OK, Welcome to nginx]}
     solution: [{run: kubectl exec deploy/web -- curl -sI http://web}, {wait: 5s}]

@@ -13,6 +13,7 @@ steps:
   - id: predict
     ask: {options: [at-once, seconds, never], answer: seconds, shown-by: freeze}
   - id: freeze
+    pause: true
     checks:
       - {id: taken, moment: {key: moment.lease-acquired, params: {lease: kube-system/kube-scheduler}}}
     hints:

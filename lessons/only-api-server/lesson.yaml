@@ -16,6 +16,7 @@ steps:
   - id: predict
     ask: {options: [call, watch, etcd], answer: watch, shown-by: silence}
   - id: silence
+    pause: true
     checks:
       - {id: frozen, process: {machine: m-k8s, name: kube-apiserver, state: frozen}}
       - {id: refused, printed: Unable to connect to the server}
@@ -23,6 +24,7 @@ steps:
       - {after: 40s, id: h1}
     solution: [{freeze: m-k8s/kube-apiserver}, {run: kubectl scale deployment web --replicas=4}, {wait: 15s}]
   - id: users
+    pause: true
     checks:
       - {id: flowing, http: {target: web.default, success: ">=99", seconds: 5}}
     solution: [{traffic: {target: web.default, rate: 10}}, {wait: 15s}]

@@ -13,7 +13,7 @@ setup:
 steps:
   - id: addresses
     checks:
-      - {id: listed, printed: "10.244."}
+      - {id: listed, shown: "10.244."}
     solution:
       - run: "kubectl get pods -o custom-columns=NODE:.spec.nodeName,IP:.status.podIP"
       - wait: 5s
@@ -33,7 +33,7 @@ steps:
       - wait: 60s
   - id: old
     checks:
-      - {id: answered, printed: 200 OK}
+      - {id: answered, printed: [200 OK, Welcome to nginx]}
     solution:
       - run: "kubectl exec deploy/left -- curl -sI $(kubectl get pods -l app=right -o jsonpath={..podIP})"
       - wait: 10s

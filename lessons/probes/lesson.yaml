@@ -8,6 +8,9 @@ setup:
   cluster: default
   seed: 10
   apply: [web.yaml]
+  do:
+    - traffic: {target: web.default, rate: 2}
+    - wait: 5s
   until:
     pods: {selector: app=web, mark: ready, count: 1}
 steps:
@@ -16,6 +19,7 @@ steps:
   - id: busy
     checks:
       - {id: unready, pods: {selector: app=web, mark: running, restarts: "=0", count: 1}}
+      - {id: spared, http: {target: web.default, success: 0, seconds: 2}}
     solution: [{run: kubectl exec deploy/web -- touch /tmp/busy}, {wait: 40s}]
   - id: free
     checks:

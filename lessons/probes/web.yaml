@@ -25,3 +25,13 @@ spec:
             exec:
               command: [sh, -c, test ! -f /tmp/stuck]
             periodSeconds: 5
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: web
+spec:
+  selector:
+    app: web
+  ports:
+    - port: 80

@@ -1,7 +1,7 @@
 format: 1
 id: services
 k8s: "1.36"
-minutes: 8
+minutes: 10
 needs: [pod-network]
 covers: [service, kube-proxy, endpointslice]
 setup:
@@ -13,18 +13,20 @@ setup:
 steps:
   - id: rules
     checks:
-      - {id: found, printed: DNAT}
+      - {id: found, shown: DNAT}
     solution:
-      - run: "ssh w1-k8s iptables-save | grep default/web | grep -o 'DNAT.*'"
+      - run: "kubectl describe service web | grep IP:; ssh w1-k8s iptables-save | grep default/web | grep -o 'DNAT.*'"
       - wait: 5s
   - id: predict
     ask: {options: [never, until, always], answer: until, shown-by: stale}
   - id: freeze
     checks:
       - {id: frozen, process: {machine: w1-k8s, name: kube-proxy, state: frozen}}
-      - {id: answered, printed: 200 OK}
+    solution: [{freeze: w1-k8s/kube-proxy}, {wait: 1s}]
+  - id: call
+    checks:
+      - {id: answered, printed: [200 OK, Welcome to nginx]}
     solution:
-      - freeze: w1-k8s/kube-proxy
       - run: kubectl exec deploy/client -- curl -sI -m 3 web
       - wait: 10s
   - id: replace
@@ -41,11 +43,25 @@ steps:
       - wait: 10s
   - id: thaw
     checks:
-      - {id: answered, printed: 200 OK}
+      - {id: running, process: {machine: w1-k8s, name: kube-proxy}}
+      - {id: answered, printed: [200 OK, Welcome to nginx]}
     solution:
       - thaw: w1-k8s/kube-proxy
       - wait: 5s
       - run: kubectl exec deploy/client -- curl -sI -m 3 web
+      - wait: 10s
+  - id: switch
+    checks:
+      - {id: new, repaired: {namespace: kube-system, selector: k8s-app=kube-proxy, count: 4}, for: 2s}
+    solution:
+      - run: kubectl -n kube-system get configmap kube-proxy -o yaml | sed s/iptables/ipvs/ | kubectl replace -f - && kubectl -n kube-system delete pods -l k8s-app=kube-proxy
+      - wait: 60s
+  - id: ipvs
+    checks:
+      - {id: table, shown: "Masq "}
+      - {id: answered, printed: [200 OK, Welcome to nginx]}
+    solution:
+      - run: "ssh w1-k8s ipvsadm -Ln | grep ':80 '; kubectl exec deploy/client -- curl -sI -m 3 web"
       - wait: 10s
   - id: modes
     ask: {options: [same, stop], answer: stop}

@@ -16,7 +16,7 @@ steps:
     solution: [{apply: pair.yaml}, {wait: 30s}]
   - id: localhost
     checks:
-      - {id: answered, printed: 200 OK}
+      - {id: answered, printed: [200 OK, Welcome to nginx]}
     solution: [{run: kubectl exec pair -c helper -- curl -sI http://localhost}, {wait: 5s}]
   - id: predict
     ask: {options: [fine, one, none], answer: one, shown-by: clash}
@@ -26,5 +26,5 @@ steps:
     solution: [{apply: clash.yaml}, {wait: 40s}]
   - id: why
     checks:
-      - {id: found, printed: address already in use}
+      - {id: found, shown: address already in use}
     solution: [{run: kubectl logs clash -c two}, {wait: 5s}]

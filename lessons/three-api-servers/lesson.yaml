@@ -10,7 +10,7 @@ setup:
 steps:
   - id: address
     checks:
-      - {id: shown, printed: 192.168.1.9}
+      - {id: shown, shown: 192.168.1.9}
     solution:
       - run: kubectl config view | grep server
       - wait: 5s

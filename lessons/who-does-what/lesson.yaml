@@ -14,6 +14,7 @@ steps:
   - id: predict
     ask: {options: [none, waits, usual], answer: waits, shown-by: scheduler}
   - id: scheduler
+    pause: true
     checks:
       - {id: frozen, process: {machine: m-k8s, name: kube-scheduler, state: frozen}}
       - {id: waiting, pods: {selector: app=web, node: none, count: 1}, for: 1s}
@@ -29,6 +30,7 @@ steps:
   - id: predict-again
     ask: {options: [none, waits, usual], answer: none, shown-by: controllers}
   - id: controllers
+    pause: true
     checks:
       - {id: frozen, process: {machine: m-k8s, name: kube-controller-manager, state: frozen}}
       - {id: asked, object: {kind: Deployment, namespace: default, name: web, summary: 3/5}, while: frozen, for: 3s}

@@ -18,12 +18,14 @@ steps:
       - {id: flowing, http: {target: web.default, success: ">=99", seconds: 5}}
     solution: [{traffic: {target: web.default, rate: 10}}, {wait: 15s}]
   - id: power-off
+    pause: true
     checks:
       - {id: hurt, http: {target: web.default, success: "<95", seconds: 5}}
     hints:
       - {after: 30s, id: h1}
     solution: [{power-off: w2-k8s}, {wait: 14s}]
   - id: first-clock
+    pause: true
     checks:
       - {id: not-ready, node: {name: w2-k8s, ready: Unknown}}
       - {id: traffic-back, http: {target: web.default, success: ">=99", seconds: 10}, while: not-ready}

@@ -23,11 +23,17 @@ export function setupRun({ setup, files }: Lesson, empty: Run, upMs: number): { 
   const inputs: RecordedInput[] = lines.length === 0 ? [] : [{ atMs: upMs, command: quietly(lines.join('\n')) }];
   let atMs = upMs + (setup.apply.length === 0 ? 100 : applyMs);
   for (const action of setup.actions) {
-    const command = commandOf(action, { records: () => [] });
+    const command = commandOf(action, { records: () => [] }, empty.seed);
     if (command !== undefined) inputs.push({ atMs, command: command.do === 'run' ? quietly(command.line, command.machine) : command });
     if (action.do === 'wait') atMs += action.ms;
   }
   return { run: { ...empty, ...(setup.equipped ? { equipped: true } : {}), inputs }, atMs };
+}
+
+/** The lesson with the setup that is in force at a step: its own, or the empty cluster that a step up to there has started. */
+export function withSetupAt(lesson: Lesson, stepIndex: number): Lesson {
+  const cluster = lesson.steps.slice(0, stepIndex + 1).findLast((step) => step.cluster !== undefined)?.cluster;
+  return cluster === undefined ? lesson : { ...lesson, setup: { ...lesson.setup, cluster, apply: [], actions: [], until: undefined } };
 }
 
 /** Resolves a machine name. Names that start with @ are looked up in the current cluster. */
@@ -36,6 +42,7 @@ function findMachine(name: string, view: Records): string {
   for (const record of view.records()) {
     if (name === '@web-node' && record.table === 'pod' && record.labels['app'] === 'web' && record.mark === 'ready') return record.node;
     if (name === '@off' && record.table === 'machine' && !record.on) return record.name;
+    if (name === '@isolated' && record.table === 'fault') return record.rule.from[0] ?? name;
     if (name === '@frozen' && record.table === 'process' && record.state === 'frozen') return record.machine;
     if (record.table !== 'process' || record.state !== 'running') continue;
     if (name === '@etcd-leader' && record.raft?.role === 'leader') return record.machine;
@@ -46,10 +53,12 @@ function findMachine(name: string, view: Records): string {
 }
 
 /** The session's command for an action; undefined for a wait. */
-export function commandOf(action: Action, view: Records): Command | undefined {
+export function commandOf(action: Action, view: Records, seed: number): Command | undefined {
   switch (action.do) {
-    case 'run':
-      return action;
+    case 'one-of': {
+      const chosen = action.actions[seed % action.actions.length];
+      return chosen && commandOf(chosen, view, seed);
+    }
     case 'apply':
       return { do: 'run', machine: 'laptop', line: `kubectl apply -f ${action.file}` };
     case 'traffic':

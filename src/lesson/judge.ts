@@ -11,6 +11,8 @@ export interface LessonView {
   readonly moments: readonly Moment[];
   /** Terminal output, with increasing ids. */
   readonly printed: readonly { readonly id: number; readonly text: string }[];
+  /** The text of the open inspector and etcd tool. */
+  readonly inspected?: string;
 }
 
 export interface CheckState {
@@ -129,11 +131,22 @@ export class LessonRun {
     this.begin(view);
   }
 
+  /** Ignores what the terminals show now. An undo prints their whole history again. */
+  skipOutput(view: LessonView): void {
+    this.printedBefore = view.printed.at(-1)?.id ?? 0;
+  }
+
+  /** Whether a terminal has printed one of the texts during this step, or `inspected` contains one. */
+  hasShown(texts: readonly string[], view: LessonView, inspected = ''): boolean {
+    const output = view.printed.map(({ id, text }) => (id > this.printedBefore ? text : '')).join('');
+    return texts.some((text) => output.includes(text) || inspected.includes(text));
+  }
+
   private begin(view: LessonView): void {
     this.isStarted = true;
     this.tracked.clear();
     this.startedMs = view.nowMs;
-    this.printedBefore = Math.max(0, ...view.printed.slice(-1).map(({ id }) => id));
+    this.skipOutput(view);
     this.podsAtStart = new Set();
     for (const record of view.records()) if (record.table === 'pod') this.podsAtStart.add(record.uid);
   }
@@ -190,16 +203,10 @@ export class LessonRun {
         );
         return { met: found, now: undefined };
       }
-      case 'printed': {
-        const fresh = view.printed.filter(({ id }) => id > this.printedBefore);
-        return {
-          met: fresh
-            .map(({ text }) => text)
-            .join('')
-            .includes(body.text),
-          now: undefined,
-        };
-      }
+      case 'printed':
+        return { met: this.hasShown(body.texts, view), now: undefined };
+      case 'shown':
+        return { met: this.hasShown(body.texts, view, view.inspected), now: undefined };
       case 'repaired': {
         const fresh = pods(view, body.namespace, body.selector).filter((pod) => !this.podsAtStart.has(pod.uid) && pod.owner !== null);
         const ready = fresh.filter((pod) => pod.mark === 'ready').length;

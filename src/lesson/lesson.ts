@@ -21,6 +21,8 @@ export interface Incident {
   readonly level: number;
   /** Where the real incident was published. Shown as text. */
   readonly source: string;
+  /** Texts that show the cause. The debrief counts the first one on the learner's screen as "understood". */
+  readonly clues: readonly string[];
 }
 
 export interface LessonSetup {
@@ -38,6 +40,8 @@ export interface LessonSetup {
 
 export interface LessonStep {
   readonly id: string;
+  /** The step leaves the cluster behind and starts a new, empty one. */
+  readonly cluster: PresetName | undefined;
   readonly ask: Ask | undefined;
   readonly checks: readonly LessonCheck[];
   /** Virtual seconds per second while the goals are open; undefined leaves the pace to the learner. */
@@ -70,8 +74,8 @@ export interface Hint {
 }
 
 /**
- * `machine` may also be `@etcd-leader`, `@etcd-follower`, `@scheduler-leader`, `@web-node`, `@off` or `@frozen`: resolved when the action
- * runs, because the leader depends on the seed.
+ * `machine` may also be `@etcd-leader`, `@etcd-follower`, `@scheduler-leader`, `@web-node`, `@off`, `@isolated` or `@frozen`: resolved when
+ * the action runs, because the leader depends on the seed.
  */
 export type Action =
   | { readonly do: 'run'; readonly machine: string; readonly line: string }
@@ -83,6 +87,8 @@ export type Action =
   | { readonly do: 'isolate'; readonly machine: string }
   /** Sets the machine's clock `ms` ahead; behind if negative. */
   | { readonly do: 'skew'; readonly machine: string; readonly ms: number }
+  /** The seed chooses one. Lists of the same length choose the same place, so a solution can match its setup's fault. */
+  | { readonly do: 'one-of'; readonly actions: readonly Action[] }
   | { readonly do: 'heal-all' }
   | { readonly do: 'wait'; readonly ms: number };
 
@@ -137,8 +143,8 @@ export type CheckBody =
     }
   /** The number of objects of a kind in a namespace. */
   | { readonly word: 'objects'; readonly kind: string; readonly namespace: string; readonly count: Comparison }
-  /** The terminal has shown this text since the step began. */
-  | { readonly word: 'printed'; readonly text: string }
+  /** A terminal has printed one of these texts since the step began. For `shown`, the inspector and the etcd tool count too. */
+  | { readonly word: 'printed' | 'shown'; readonly texts: readonly string[] }
   /** Something worth a mark on the timeline happened since the step began. */
   | { readonly word: 'moment'; readonly key: string; readonly params: Readonly<Record<string, string>> }
   /** A controller, not the learner, created pods since the step began. */
@@ -156,6 +162,8 @@ export type CheckBody =
   | { readonly word: 'process'; readonly machine: string; readonly process: string; readonly state: 'running' | 'frozen' | 'exited' }
   /** So many running processes of this name wait for the lease that another one holds. */
   | { readonly word: 'standby'; readonly process: string; readonly count: Comparison }
+  /** So many processes of this name run again after a crash. Unlike a pod's `restarts`, it needs no API server. */
+  | { readonly word: 'restarted'; readonly process: string; readonly count: Comparison }
   /** Members that run; `agreed`: all of them follow the same leader. */
   | { readonly word: 'etcd'; readonly healthy: Comparison; readonly leader: boolean; readonly agreed: boolean };
 
@@ -181,6 +189,8 @@ export interface StepProse {
 export type Block =
   | { readonly kind: 'paragraph'; readonly inlines: readonly Inline[] }
   | { readonly kind: 'list'; readonly items: readonly (readonly Inline[])[] }
+  /** A small cluster of its own that tells a ready story. `text` is its caption. */
+  | { readonly kind: 'scene'; readonly story: string; readonly text: string }
   | { readonly kind: 'code'; readonly text: string };
 export type Inline =
   | { readonly kind: 'text' | 'strong' | 'emphasis' | 'code'; readonly text: string }
@@ -200,4 +210,13 @@ export interface Stage {
   readonly title: Readonly<Record<string, string>>;
   readonly about: Readonly<Record<string, string>>;
   readonly lessons: readonly string[];
+}
+
+/** An entry of `lessons/_glossary.yaml`. The page explains it on every screen that uses it. */
+export interface Term {
+  readonly en: string;
+  readonly ko: string;
+  readonly means: { readonly en: string; readonly ko: string };
+  /** Korean spellings that no lesson may use. */
+  readonly avoid?: readonly string[];
 }

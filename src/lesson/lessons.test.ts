@@ -1,13 +1,13 @@
-// The gate: every lesson is solved by its solution and by nothing less, and says the same in both languages.
+// Every lesson says the same in both languages, and the gate fails where it should. `npm run lessons` plays the lessons.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { parse } from 'yaml';
 import type { Block, Inline, Lesson, StepProse } from './lesson.ts';
 import { parseLesson } from './parse-lesson.ts';
-import { filesOf, fingerprintOf, folders, readOrder } from './testing/folders.ts';
+import { filesOf, fingerprintOf, folders, readGlossary, readOrder } from './testing/folders.ts';
 import { HeadlessPage } from './testing/headless-page.ts';
 import { play } from './testing/play.ts';
 
+const glossary = readGlossary();
 const lessonIds = [...folders.keys()];
 /** The most text that fits on one screen. */
 const maxWords = 60;
@@ -22,26 +22,16 @@ function wordsOf(blocks: readonly Block[]): number {
   const say = (inlines: readonly Inline[]) => inlines.map((inline) => ('text' in inline ? inline.text : 'label')).join(' ');
   const text = blocks.map((block) => {
     if (block.kind === 'code') return '';
+    if (block.kind === 'scene') return block.text;
     return block.kind === 'list' ? block.items.map(say).join(' ') : say(block.inlines);
   });
   return text.join(' ').split(/\s+/).filter(Boolean).length;
 }
 const runsOf = (section: StepProse | undefined): readonly string[] =>
-  JSON.stringify(section).match(/"kind":"run","line":"(?:[^"\\]|\\.)*"/g) ?? [];
+  JSON.stringify(section).match(/"kind":"(?:run","line|scene","story)":"(?:[^"\\]|\\.)*"/g) ?? [];
 
 describe.each(lessonIds)('lesson %s', (id) => {
   const lesson = load(id);
-
-  it(`${id} is solved by its solution, and by nothing less`, () => {
-    expect(play(lesson, { probes: true })).toMatchObject({ isFinished: true, stuckAt: '', tooEasy: [] });
-  });
-
-  // `npm run lessons -- --thorough` plays every lesson on more seeds.
-  if (lesson.steps.some((step) => step.also.length > 0))
-    it('is solved on another seed, and in the other ways that are right', () => {
-      const played = play(lesson, { seed: lesson.setup.seed + 1000, actionsFor: (step) => step.also[0] ?? step.solution });
-      expect(played).toMatchObject({ isFinished: true, stuckAt: '', tooEasy: [] });
-    });
 
   it('says the same in both languages, one idea a screen', () => {
     const { en, ko } = lesson.prose;
@@ -73,9 +63,8 @@ describe.each(lessonIds)('lesson %s', (id) => {
   });
 
   it('obeys the glossary', () => {
-    const glossary = parse(readFileSync('lessons/_glossary.yaml', 'utf8')) as Record<string, { readonly avoid?: readonly string[] }>;
     const korean = filesOf(id)['ko.md'] ?? '';
-    for (const [term, { avoid }] of Object.entries(glossary))
+    for (const { en: term, avoid } of glossary)
       for (const word of avoid ?? []) expect(korean.includes(word), `${term}: "${word}" is not our word`).toBe(false);
   });
 });
@@ -129,6 +118,10 @@ describe('canaries: the gate itself fails where it should', () => {
       checks: [{ ...three, body: { ...three.body, count: { op: '=', value: 3 } } }],
     } as Lesson['steps'][0];
     expect(play({ ...good, steps: [easy] }).tooEasy).toEqual(['delete/three at the start']);
+  });
+  it('a scene can name nothing but a ready story', () => {
+    const { problems } = parseLesson({ ...files, 'en.md': `${files['en.md']}\n~~~scene apply&command=reboot\nLook\n~~~\n` });
+    expect(problems[0]?.message).toContain('a scene names one of the stories');
   });
   it('a missing Korean step is a problem', () => {
     const { problems } = parseLesson({ ...files, 'ko.md': (files['ko.md'] ?? '').replace('## less', '') });

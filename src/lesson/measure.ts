@@ -6,7 +6,8 @@ import type { CheckBody, Comparison } from './lesson.ts';
 export type Present =
   /** `starting`: pods that are on their way to counting. */
   | { readonly kind: 'count'; readonly value: number; readonly comparison: Comparison; readonly starting: number }
-  | { readonly kind: 'percent'; readonly value: number }
+  /** `isEarly`: the traffic has not run for long enough to count. */
+  | { readonly kind: 'percent'; readonly value: number; readonly isEarly: boolean }
   | { readonly kind: 'ready'; readonly value: 'True' | 'False' | 'Unknown' }
   | { readonly kind: 'state'; readonly value: string };
 
@@ -39,14 +40,11 @@ export function measure(body: CheckBody, view: Records): Measured {
       return unmet;
     }
     case 'object': {
-      const found = objects(view).some(
-        (each) =>
-          each.kind === body.kind &&
-          each.name === body.name &&
-          (body.namespace === '' || each.namespace === body.namespace) &&
-          (body.summary === '' || each.summary === body.summary),
+      const named = objects(view).filter(
+        ({ kind, name, namespace }) => kind === body.kind && name === body.name && (body.namespace === '' || namespace === body.namespace),
       );
-      return { met: found === body.exists, now: undefined };
+      const found = named.some(({ summary }) => body.summary === '' || summary === body.summary);
+      return { met: found === body.exists, now: named[0] && { kind: 'state', value: body.summary === '' ? '' : named[0].summary } };
     }
     case 'objects':
       return counted(objects(view).filter((each) => each.kind === body.kind && each.namespace === body.namespace).length, body.count);
@@ -63,6 +61,10 @@ export function measure(body: CheckBody, view: Records): Measured {
       for (const record of view.records())
         if (record.table === 'process' && record.name === body.process && record.state === 'running' && record.standby) waiting++;
       return counted(waiting, body.count);
+    }
+    case 'restarted': {
+      const running = [...view.records()].filter((each) => each.table === 'process').filter(({ state }) => state === 'running');
+      return counted(running.filter(({ name, incarnation }) => name.split('/')[0] === body.process && incarnation > 1).length, body.count);
     }
     case 'etcd':
       return measureEtcd(body, view);
@@ -129,11 +131,14 @@ function measureTraffic(body: CheckBody & { readonly word: 'http' }, view: Recor
   }
   if (all === 0) return unmet;
   const percent = (ok * 100) / all;
-  return { met: seconds.length >= body.seconds && compare(percent, body.success), now: { kind: 'percent', value: Math.floor(percent) } };
+  return {
+    met: seconds.length >= body.seconds && compare(percent, body.success),
+    now: { kind: 'percent', value: Math.floor(percent), isEarly: seconds.length < body.seconds },
+  };
 }
 
 function isStarting(pod: PodRecord): boolean {
-  return pod.mark === 'pending' || pod.mark === 'creating' || pod.mark === 'running';
+  return pod.mark === 'creating' || pod.mark === 'running';
 }
 
 export function pods(view: Records, namespace: string, selector: Readonly<Record<string, string>>): readonly PodRecord[] {

@@ -1,7 +1,7 @@
-// Finds obstacles: problems in the cluster that appeared during the step and that the step does not ask for.
+// Finds obstacles: problems in the cluster that the lesson did not ask for.
 import type { SceneRecord } from '../scene/records.ts';
 import type { StepState } from './judge.ts';
-import type { Action, Lesson, LessonStep } from './lesson.ts';
+import type { Action, Lesson } from './lesson.ts';
 import type { Records } from './measure.ts';
 
 export interface Obstacle {
@@ -31,11 +31,22 @@ function deploymentsAppliedBySetup({ setup, files }: Lesson): readonly string[] 
   return [...text.matchAll(/^kind: Deployment\nmetadata:\n {2}name: (\S+)$/gm)].map((match) => match[1] as string);
 }
 
-/** The obstacles that are new since `before`, without those that the step's own ways lead to. */
-export function newObstacles(step: LessonStep, before: readonly Obstacle[], now: readonly Obstacle[]): readonly Obstacle[] {
-  const known = new Set(before.map(({ key, name }) => `${key} ${name}`));
-  const wanted = [...step.solution, ...step.also.flat()];
-  return now.filter((each) => !known.has(`${each.key} ${each.name}`) && !wanted.some((action) => leadsTo(action, each)));
+/**
+ * The obstacles that the lesson does not account for. One that was there `before` the step may come from the setup or an earlier step;
+ * a new one only from the step itself.
+ */
+export function unwantedObstacles(
+  { setup, steps }: Lesson,
+  index: number,
+  before: readonly Obstacle[],
+  now: readonly Obstacle[],
+): readonly Obstacle[] {
+  const actionsSince = (first: number) => steps.slice(first, index + 1).flatMap((step) => [...step.solution, ...step.also.flat()]);
+  return now.filter((each) => {
+    const isOld = before.some(({ key, name }) => key === each.key && name === each.name);
+    const wanted = isOld ? [...setup.actions, ...actionsSince(0)] : actionsSince(index);
+    return !wanted.some((action) => leadsTo(action, each));
+  });
 }
 
 /** Goals that waiting cannot meet: a `never` has happened, or the traffic that a goal measures was stopped. */
@@ -50,6 +61,7 @@ export function findDeadEnds({ step, checks }: StepState, view: Records): readon
 }
 
 function leadsTo(action: Action, { key, name }: Obstacle): boolean {
+  if (action.do === 'one-of') return action.actions.some((each) => leadsTo(each, { key, name }));
   switch (key) {
     case 'machine-off':
       return action.do === 'power' && !action.on && (action.machine === name || action.machine.startsWith('@'));
@@ -60,7 +72,7 @@ function leadsTo(action: Action, { key, name }: Obstacle): boolean {
     case 'cordoned':
       return action.do === 'run' && /\b(cordon|drain)\b/.test(action.line);
     case 'missing':
-      return action.do === 'run' && /\bdelete\b/.test(action.line);
+      return action.do === 'run' && /\bdelete deploy/.test(action.line);
     default:
       return false;
   }

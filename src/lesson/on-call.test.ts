@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { LessonView } from './judge.ts';
 import type { Lesson } from './lesson.ts';
-import { computeStreak, incidentOfDay, LostRequests } from './on-call.ts';
+import { computeStreak, incidentOfDay, OutageLog } from './on-call.ts';
 
 it.each([
   ['no day', [], 0],
@@ -17,16 +17,33 @@ it('every incident has its day before one returns with another seed', () => {
   expect(days.map((each) => `${each?.lesson.id} ${each?.seed}`)).toEqual(['a 1', 'b 1', 'a 1001', 'b 1001']);
 });
 
+/** Five requests fail in each of these seconds. */
+function viewOf(...times: readonly number[]): LessonView {
+  const seconds = times.map((atMs) => ({ atMs, ok: 0, failed: 5, meanMs: 0 }));
+  const traffic = { table: 'traffic', id: 'traffic:client', name: 'client', target: 'web', ratePerSecond: 5, seconds } as const;
+  return { nowMs: times.at(-1) ?? 0, records: () => [traffic], moments: [], printed: [] };
+}
+
 it('counts each lost request once, and forgets those that were undone', () => {
-  const viewOf = (...times: readonly number[]): LessonView => {
-    const seconds = times.map((atMs) => ({ atMs, ok: 0, failed: 5, meanMs: 0 }));
-    const traffic = { table: 'traffic', id: 'traffic:client', name: 'client', target: 'web', ratePerSecond: 5, seconds } as const;
-    return { nowMs: times.at(-1) ?? 0, records: () => [traffic], moments: [], printed: [] };
-  };
-  const lost = new LostRequests();
-  lost.look(viewOf(1000, 2000, 3000));
-  lost.look(viewOf(3000, 4000));
-  expect(lost.since(1000)).toBe(15);
-  lost.look(viewOf(1000, 2000));
-  expect(lost.since(1000)).toBe(5);
+  const log = new OutageLog();
+  log.look(viewOf(1000, 2000, 3000), false);
+  log.look(viewOf(3000, 4000), false);
+  expect(log.milestones(viewOf(), 1000, 9000).at(-1)?.lost).toBe(15);
+  log.look(viewOf(1000, 2000), false);
+  expect(log.milestones(viewOf(), 1000, 9000).at(-1)?.lost).toBe(5);
+});
+
+it.each([
+  ['before the fix', 2000, 'paged 0, noticed 5, understood 10, mended 15, recovered 25'],
+  ['after the fix', 4000, 'paged 0, noticed 5, mended 15, recovered 25'],
+])('the timeline of an outage whose clue appears %s', (_name, clueMs, expected) => {
+  const lines = ['kubectl get pods', 'kubectl events', 'kubectl get deploy web -o yaml | kubectl replace -f -', 'kubectl get pods | tail'];
+  const moments = lines.map(
+    (line, id) =>
+      ({ id, atMs: (id + 1) * 1000, lane: 'input', level: 'info', because: 0, sentence: { key: 'shell.line', params: { line } } }) as const,
+  );
+  const log = new OutageLog();
+  for (let atMs = 1000; atMs <= 5000; atMs += 1000) log.look(viewOf(atMs), atMs >= clueMs);
+  const milestones = log.milestones({ ...viewOf(), moments }, 0, 5000);
+  expect(milestones.map(({ kind, lost }) => `${kind} ${lost}`).join(', ')).toBe(expected);
 });

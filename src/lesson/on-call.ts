@@ -25,28 +25,60 @@ export function computeStreak(solvedDays: readonly number[], today: number): num
   return streak;
 }
 
-/** Times are virtual milliseconds of the run. */
-export interface Outage {
-  readonly pagedMs: number;
-  /** When the last goal became true, and stayed true. */
-  readonly fixedMs: number;
-  readonly requestsLost: number;
+export const milestoneKinds = ['paged', 'noticed', 'understood', 'mended', 'recovered'] as const;
+
+/** A point in the learner's handling of an outage. Decision 0251 defines the kinds. */
+export interface Milestone {
+  readonly kind: (typeof milestoneKinds)[number];
+  /** Virtual time of the run. */
+  readonly atMs: number;
+  /** Requests that failed since the pager rang. */
+  readonly lost: number;
 }
 
-/** Adds up failed requests. The scene keeps only the last two minutes of traffic, so `look` must be called after every frame. */
-export class LostRequests {
-  private seconds: { readonly atMs: number; readonly failed: number }[] = [];
+const readingKubectl = '(kubectl|k)( -n \\S+)? (get|describe|logs|events|top|explain|auth|wait|rollout status|exec .* (curl|nslookup))';
+const readingCommand = new RegExp(`^\\s*(ssh \\S+ )?(${readingKubectl}|ls|cat|grep|head|tail|curl|sleep|watch|clear)\\b[^>]*$`);
 
-  look(view: LessonView): void {
+/** False for a shell line that is known to only look. */
+export function mayChange({ sentence }: LessonView['moments'][number]): boolean {
+  const pieces = String(sentence.params['line'] ?? '')
+    .replace(/'[^']*'/g, '')
+    .split(/[;&|]+/);
+  return pieces.some((piece) => !readingCommand.test(piece));
+}
+
+/** The learner's actions in this time. */
+export function actionsBetween(moments: LessonView['moments'], fromMs: number, toMs: number): LessonView['moments'] {
+  return moments.filter(({ lane, atMs }) => (lane === 'input' || lane === 'fault') && atMs >= fromMs && atMs <= toMs);
+}
+
+/** Follows one outage. The scene keeps only the last two minutes of traffic, so `look` must be called after every frame. */
+export class OutageLog {
+  private seconds: { readonly atMs: number; readonly failed: number }[] = [];
+  private inspectedMs = Infinity;
+  private clueMs = Infinity;
+
+  look(view: LessonView, showsClue: boolean): void {
     // After an undo the discarded future has cost nothing.
     while ((this.seconds.at(-1)?.atMs ?? 0) > view.nowMs) this.seconds.pop();
     const knownMs = this.seconds.at(-1)?.atMs ?? 0;
     for (const record of view.records())
       if (record.table === 'traffic' && record.name === 'client')
         this.seconds.push(...record.seconds.filter(({ atMs }) => atMs > knownMs && atMs <= view.nowMs));
+    if (view.inspected) this.inspectedMs = Math.min(this.inspectedMs, view.nowMs);
+    if (showsClue) this.clueMs = Math.min(this.clueMs, view.nowMs);
   }
 
-  since(fromMs: number): number {
-    return this.seconds.reduce((sum, { atMs, failed }) => (atMs > fromMs ? sum + failed : sum), 0);
+  /** In order. Those that did not happen are left out, such as a clue that appeared only after the fix. */
+  milestones({ moments }: LessonView, paged: number, recovered: number): readonly Milestone[] {
+    const actions = actionsBetween(moments, paged, recovered);
+    const mended = actions.findLast(mayChange)?.atMs ?? Infinity;
+    const noticed = Math.min(this.inspectedMs, actions[0]?.atMs ?? Infinity);
+    const times = { paged, noticed, understood: this.clueMs <= mended ? this.clueMs : Infinity, mended, recovered };
+    const lostUntil = (untilMs: number) =>
+      this.seconds.reduce((sum, { atMs, failed }) => (atMs > paged && atMs <= untilMs ? sum + failed : sum), 0);
+    return milestoneKinds
+      .filter((kind) => times[kind] <= recovered)
+      .map((kind) => ({ kind, atMs: times[kind], lost: lostUntil(times[kind]) }));
   }
 }

@@ -32,9 +32,11 @@ const words = [
   'repaired',
   'http',
   'printed',
+  'shown',
   'machines',
   'process',
   'standby',
+  'restarted',
   'etcd',
 ];
 
@@ -116,7 +118,8 @@ export function readBody(check: Reader): CheckBody {
         count: body.field('count').comparison(atLeastOne),
       };
     case 'printed':
-      return { word, text: body.text() };
+    case 'shown':
+      return { word, texts: body.alternatives() };
     case 'process': {
       body.only(['machine', 'name', 'state']);
       const state = body.field('state').text('running');
@@ -127,6 +130,7 @@ export function readBody(check: Reader): CheckBody {
       return { word, machine: body.field('machine').text(), process: body.field('name').text(), state };
     }
     case 'standby':
+    case 'restarted':
       body.only(['process', 'count']);
       return { word, process: body.field('process').text(), count: body.field('count').comparison(atLeastOne) };
     case 'etcd':

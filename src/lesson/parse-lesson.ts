@@ -27,14 +27,12 @@ export function parseLesson(files: LessonFiles): Parsed<Lesson> {
   if (root.field('format').number() !== 1) root.field('format').fail('only format 1 is known');
   const setup = root.field('setup');
   setup.only(['cluster', 'seed', 'equipped', 'apply', 'do', 'until']);
-  const incident = root.field('incident');
-  incident.only(['level', 'source']);
   const lesson: Lesson = {
     id: root.field('id').text(),
     minutes: root.field('minutes').number(5),
     needs: root.field('needs').texts(),
     covers: root.field('covers').texts(),
-    incident: incident.exists ? { level: incident.field('level').number(), source: incident.field('source').text() } : undefined,
+    incident: readIncident(root.field('incident')),
     setup: {
       cluster: readPreset(setup.field('cluster')),
       seed: setup.field('seed').number(1),
@@ -62,6 +60,12 @@ export function parseLesson(files: LessonFiles): Parsed<Lesson> {
     setup.field('do').fail('waits for more than an hour');
   checkProse(lesson, problems);
   return { value: problems.length > 0 ? undefined : lesson, problems };
+}
+
+function readIncident(incident: Reader): Lesson['incident'] {
+  if (!incident.exists) return undefined;
+  incident.only(['level', 'source', 'clue']);
+  return { level: incident.field('level').number(), source: incident.field('source').text(), clues: incident.field('clue').alternatives() };
 }
 
 function readPreset(cluster: Reader): PresetName {
@@ -121,11 +125,12 @@ function checkProse(lesson: Lesson, problems: Problem[]): void {
 }
 
 function readStep(step: Reader): LessonStep {
-  step.only(['id', 'ask', 'checks', 'speed', 'pause', 'hints', 'solution', 'also', 'wrong']);
+  step.only(['id', 'cluster', 'ask', 'checks', 'speed', 'pause', 'hints', 'solution', 'also', 'wrong']);
   const ask = step.field('ask');
   const speed = step.field('speed');
   return {
     id: step.field('id').text(),
+    cluster: step.field('cluster').exists ? readPreset(step.field('cluster')) : undefined,
     ask: ask.exists ? readAsk(ask) : undefined,
     checks: step.field('checks').items().map(readCheck),
     speed: speed.exists ? speed.number() : undefined,

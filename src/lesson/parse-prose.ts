@@ -4,6 +4,7 @@ import remarkFrontmatter from 'remark-frontmatter';
 import remarkParse from 'remark-parse';
 import { unified } from 'unified';
 import { parse as parseYaml } from 'yaml';
+import { disasters } from '../scene/story/disasters.ts';
 import type { Block, Inline, LessonProse, Parsed, StepProse } from './lesson.ts';
 import type { Problem } from './problem.ts';
 
@@ -11,10 +12,12 @@ interface Node {
   readonly type: string;
   readonly value?: string;
   readonly lang?: string | null;
+  readonly meta?: string | null;
   readonly children?: readonly Node[];
   readonly position?: { readonly start: { readonly line: number } };
 }
 
+const stories = ['apply', ...disasters.map(({ id }) => id)];
 const processor = unified().use(remarkParse).use(remarkFrontmatter, ['yaml']);
 
 export function parseProse(text: string, file: string, language: string): Parsed<LessonProse> {
@@ -44,6 +47,8 @@ export function parseProse(text: string, file: string, language: string): Parsed
       if (readTexts(node, texts)) continue;
     }
     const block = toBlock(node);
+    if (block?.kind === 'scene' && !stories.includes(block.story))
+      problems.push({ file, line: lineOf(node), message: `a scene names one of the stories ${stories.join(', ')}` });
     if (block !== undefined) blocks.push(block);
   }
   if (front.title === '') problems.push({ file, line: 1, message: 'the front matter needs a title' });
@@ -94,6 +99,7 @@ function toBlock(node: Node): Block | undefined {
       items: (node.children ?? []).map((item) => toInlines((item.children ?? []).flatMap((each) => each.children ?? [each]))),
     };
   if (node.type === 'code' && node.lang === 'run') return { kind: 'paragraph', inlines: [{ kind: 'run', line: node.value ?? '' }] };
+  if (node.type === 'code' && node.lang === 'scene') return { kind: 'scene', story: node.meta ?? '', text: node.value ?? '' };
   if (node.type === 'code') return { kind: 'code', text: node.value ?? '' };
   const text = plain(node);
   return text === '' ? undefined : { kind: 'paragraph', inlines: [{ kind: 'text', text }] };

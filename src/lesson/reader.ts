@@ -89,6 +89,11 @@ export class Reader {
     return this.items().map((item) => item.text());
   }
 
+  /** A text, or a list of texts. */
+  alternatives(): readonly string[] {
+    return !this.exists || isSeq(this.node) ? this.texts() : [this.text()];
+  }
+
   /** A number, or `>=3`, or `>=99%`. */
   comparison(fallback: Comparison): Comparison {
     if (!this.exists) return fallback;

@@ -7,6 +7,7 @@ covers: [cni, labels]
 incident:
   level: 5
   source: 'Reddit Engineering, "You Broke Reddit: The Pi-Day Outage", 2023'
+  clue: "node-role.kubernetes.io/node"
 setup:
   cluster: default
   seed: 130

@@ -7,6 +7,7 @@ covers: [network-policy, coredns]
 incident:
   level: 2
   source: 'nine, postmortem "Network Policies block DNS resolution", 2021'
+  clue: "internal-only"
 setup:
   cluster: default
   seed: 108

@@ -7,6 +7,7 @@ covers: [cronjob]
 incident:
   level: 2
   source: 'Zalando, talk "Kubernetes Failure Stories", 2019'
+  clue: ["* * * *", "concurrencyPolicy", "Concurrency Policy"]
 setup:
   cluster: default
   seed: 109

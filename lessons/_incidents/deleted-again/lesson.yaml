@@ -7,6 +7,7 @@ covers: [gitops]
 incident:
   level: 2
   source: 'Skyscanner Engineering, "How a couple of characters brought down our site", 2021'
+  clue: "one on each line: web"
 setup:
   cluster: default
   seed: 115

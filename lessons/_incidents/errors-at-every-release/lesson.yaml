@@ -7,6 +7,7 @@ covers: [graceful-shutdown]
 incident:
   level: 3
   source: "Ravelin, \"Kubernetes' dirty endpoint secret and Ingress\", 2019"
+  clue: "Stopping container"
 setup:
   cluster: default
   seed: 111

@@ -7,6 +7,7 @@ covers: [image-tags]
 incident:
   level: 1
   source: "\"How a Single Docker Tag Cost Us 51 Minutes\", an administrator's blog"
+  clue: "already present on machine"
 setup:
   cluster: default
   seed: 102

@@ -7,6 +7,7 @@ covers: [certificates]
 incident:
   level: 4
   source: 'kOps, issue 8959, "etcd-manager certificate rotation", 2020'
+  clue: ["<invalid>", "has expired"]
 setup:
   cluster: default
   seed: 123

@@ -7,6 +7,7 @@ covers: [coredns, memory-limit]
 incident:
   level: 2
   source: 'Zalando, postmortem "Total DNS outage", January 2019'
+  clue: "OOMKilled"
 setup:
   cluster: default
   seed: 117

@@ -7,6 +7,7 @@ covers: [admission-webhook]
 incident:
   level: 4
   source: 'Jetstack, "How a simple admission webhook lead to a cluster outage", 2019'
+  clue: "failed calling webhook"
 setup:
   cluster: default
   seed: 128

@@ -7,6 +7,7 @@ covers: [registry, secret]
 incident:
   level: 1
   source: "UK Ministry of Justice, Cloud Platform incident log, 2023-01-11"
+  clue: ["autumn", "Unauthorized", "authorization failed"]
 setup:
   cluster: default
   seed: 101

@@ -7,6 +7,7 @@ covers: [quota]
 incident:
   level: 1
   source: 'mybinder.org, incident report "Pod limit reached", 2022-06-02'
+  clue: "exceeded quota"
 setup:
   cluster: default
   seed: 103

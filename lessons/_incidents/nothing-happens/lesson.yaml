@@ -7,6 +7,7 @@ covers: [lease]
 incident:
   level: 4
   source: "Kubernetes issue 82960, controller manager stops working after a failed lease update, 2019"
+  clue: "old-master"
 setup:
   cluster: default
   seed: 126

@@ -7,6 +7,7 @@ covers: [api-versions]
 incident:
   level: 1
   source: 'Mailu Helm charts, issue 134, "Ingress deprecated APIs", 2022'
+  clue: "no matches for kind"
 setup:
   cluster: default
   seed: 113

@@ -7,6 +7,7 @@ covers: [hpa, apply]
 incident:
   level: 2
   source: 'Kubernetes issue 25238, "Deployment replicas with HPA during update"'
+  clue: ["from 4 to 1", "replicas: 1"]
 setup:
   cluster: default
   seed: 105

@@ -7,6 +7,7 @@ covers: [priority, preemption]
 incident:
   level: 3
   source: 'Grafana Labs, "How a Production Outage Was Caused Using Kubernetes Pod Priorities", 2019'
+  clue: "Preempted"
 setup:
   cluster: default
   seed: 114

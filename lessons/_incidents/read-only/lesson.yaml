@@ -7,6 +7,7 @@ covers: [etcd-quota]
 incident:
   level: 4
   source: "Kyverno, issue 8974, admission reports piled up, 2023"
+  clue: ["database space exceeded", "NOSPACE"]
 setup:
   cluster: default
   seed: 124

@@ -7,6 +7,7 @@ covers: [liveness]
 incident:
   level: 2
   source: 'Sefaria, pull request 3661, "Stop the kubelet killing slow-but-alive web pods"'
+  clue: "Liveness probe failed"
 setup:
   cluster: default
   seed: 106

@@ -7,6 +7,7 @@ covers: [readiness]
 incident:
   level: 2
   source: 'Civitai, pull request 2921, "Make sysRedis check non-critical"'
+  clue: "cache 6379"
 setup:
   cluster: default
   seed: 107

@@ -7,6 +7,7 @@ covers: [statefulset, fencing]
 incident:
   level: 3
   source: 'mybinder.org, incident report "PVC for hub is locked", 2018-03-13'
+  clue: ["statefulset.apps/web", "StatefulSet"]
 setup:
   cluster: default
   seed: 118

@@ -7,6 +7,7 @@ covers: [spreading]
 incident:
   level: 2
   source: 'Moonlight, "Outage post-mortem", 2019'
+  clue: ["hostname: w2-k8s", "hostname=w2-k8s"]
 setup:
   cluster: default
   seed: 110

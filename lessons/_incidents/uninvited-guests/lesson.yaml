@@ -7,6 +7,7 @@ covers: [rbac]
 incident:
   level: 3
   source: "CoinDesk, \"Tesla's Cloud Hit By Crypto Mining Malware\", 2018-02-21"
+  clue: "ClusterRole/cluster-admin"
 setup:
   cluster: default
   seed: 121

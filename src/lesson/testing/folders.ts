@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
-import type { Stage } from '../lesson.ts';
+import type { Stage, Term } from '../lesson.ts';
 
 /** A lesson gets a manifest of these folders when its lesson.yaml names the file and its own folder has none of that name. */
 const sharedFolders = ['lessons/_shared', 'src/ui/panels/editor/examples'];
@@ -36,4 +36,8 @@ export function fingerprintOf(id: string): string {
 
 export function readOrder(): readonly Stage[] {
   return (parse(readFileSync('lessons/_order.yaml', 'utf8')) as { readonly stages: readonly Stage[] }).stages;
+}
+
+export function readGlossary(): readonly Term[] {
+  return parse(readFileSync('lessons/_glossary.yaml', 'utf8')) as readonly Term[];
 }

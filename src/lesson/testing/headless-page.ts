@@ -24,6 +24,7 @@ export class HeadlessPage implements LessonView {
   private readonly session: Session;
   private realMs = 0;
   private nextId = 1;
+  private seed = 0;
 
   constructor() {
     this.session = new Session({ open: openCluster, send: (message) => this.take(message), realMs: () => this.realMs, budgetMs: 1000 });
@@ -31,6 +32,7 @@ export class HeadlessPage implements LessonView {
 
   /** Shows a run at that moment, as after a reload of the page. */
   start(run: Run, untilMs: number): void {
+    this.seed = run.seed;
     this.session.receive({ kind: 'control', control: { control: 'start', run, untilMs, playing: true, speed: usualSpeed } });
     this.session.receive({ kind: 'control', control: { control: 'families', show: [] } });
     while (this.session.busy) this.session.advance();
@@ -109,7 +111,7 @@ export class HeadlessPage implements LessonView {
 
   /** Does what an action does to the cluster; a wait is for `pass`. */
   do(action: Action): void {
-    const command = commandOf(action, this);
+    const command = commandOf(action, this, this.seed);
     if (command !== undefined) this.command(command);
   }
 

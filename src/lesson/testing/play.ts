@@ -1,6 +1,8 @@
 // Plays a lesson as a quick learner would, and says where they got stuck or where a goal was met that should not have been.
+import { withSetupAt } from '../actions.ts';
 import { LessonRun, type StepState } from '../judge.ts';
-import type { Action, Lesson, LessonStep } from '../lesson.ts';
+import type { Action, Lesson, LessonStep, StepProse } from '../lesson.ts';
+import { findObstacles, unwantedObstacles } from '../obstacles.ts';
 import { HeadlessPage } from './headless-page.ts';
 
 /** Doing nothing for this long must not complete a step. */
@@ -32,8 +34,9 @@ export function play(
 ): Played {
   const page = new HeadlessPage();
   const tooEasy: string[] = [];
-  if (!page.prepare(lesson, seed)) return { isFinished: false, stuckAt: 'setup', tooEasy, page };
-  const run = new LessonRun(lesson);
+  const stuck = (stuckAt: string): Played => ({ isFinished: false, stuckAt, tooEasy, page });
+  if (!page.prepare(lesson, seed)) return stuck('setup');
+  let run = new LessonRun(lesson);
   let state: StepState | undefined;
   const look = (): void => {
     state = run.look(page);
@@ -45,7 +48,15 @@ export function play(
       look();
     }
   };
-  for (const step of lesson.steps) {
+  for (const [index, step] of lesson.steps.entries()) {
+    const present = withSetupAt(lesson, index);
+    if (step.cluster !== undefined) {
+      page.prepare(present, seed);
+      run = new LessonRun(lesson, run.place);
+    }
+    const obstacles = findObstacles(present, page);
+    const [blamed] = lesson.incident === undefined ? unwantedObstacles(present, index, obstacles, obstacles) : [];
+    if (blamed !== undefined) return stuck(`${step.id}: the page would report the obstacle ${blamed.key} ${blamed.name}`);
     page.speed = step.speed;
     if (step.ask !== undefined) run.answer(step.ask.answer);
     look();
@@ -61,22 +72,32 @@ export function play(
     if (readingMs > 0 && lastAction >= 0) noteIfSolved('by waiting');
     if (probes && lastAction >= 0) {
       const maxMs = Math.max(0, ...step.checks.map(({ forMs = 0 }) => forMs));
+      const clues = index === 0 ? lesson.incident?.clues : undefined;
+      if (clues !== undefined) act([{ do: 'run', machine: 'laptop', line: commandsIn(lesson.prose['en']?.steps[step.id]).join('; ') }]);
       act(solution.slice(lastAction + 1), idleMs + maxMs);
-      noteIfSolved('without any doing');
+      if (clues !== undefined && !run.hasShown(clues, page)) return stuck(`${step.id}: no command of the hints prints a clue`);
+      noteIfSolved('without any action');
       for (const wrong of step.wrong) {
         act(wrong.do);
         if (state?.checks.find((check) => check.id === wrong.staysRed)?.state === 'green')
           tooEasy.push(`${step.id}/${wrong.staysRed} by a wrong way`);
       }
       act(solution.slice(0, lastAction));
-      noteIfSolved('without its last deed');
+      noteIfSolved('without its last action');
       act(solution.slice(lastAction));
     } else act(solution);
     onStep?.(step, page);
-    if (state?.done !== true) return { isFinished: false, stuckAt: `${step.id}: ${describe(state)}`, tooEasy, page };
+    if (state?.done !== true) return stuck(`${step.id}: ${describe(state)}`);
     run.advance(page);
   }
   return { isFinished: run.isFinished, stuckAt: '', tooEasy, page };
+}
+
+/** The commands in a section's hints and other list texts. */
+export function commandsIn(section: StepProse | undefined): readonly string[] {
+  return Object.values(section?.texts ?? {})
+    .flat()
+    .flatMap((inline) => (inline.kind === 'run' ? [inline.line] : []));
 }
 
 function describe(state: StepState | undefined): string {

@@ -25,6 +25,7 @@ import { embedOptions } from '../embed/options.ts';
 import { moveAmongThings } from '../keyboard/roving.ts';
 import { useSize } from '../design/use-size.ts';
 import { isAttached } from '../attach/mode.ts';
+import { holdsTime, useLesson } from '../panels/lesson/lesson-state.ts';
 import css from './canvas.module.css';
 
 const ThingMenu = lazy(() => import('./ThingMenu.tsx').then((module) => ({ default: module.ThingMenu })));
@@ -87,6 +88,7 @@ function Picture({ quiet = false, clear = nothingCovered, scale = 1 }: CanvasPro
   const flow = useReactFlow();
   const past = useRun((run) => run.past);
   const isTold = useStory((state) => state.told !== undefined);
+  const isSlowed = useLesson(holdsTime);
   const menu = useView((view) => view.menu);
   const camera = useView((view) => view.camera);
 
@@ -153,7 +155,7 @@ function Picture({ quiet = false, clear = nothingCovered, scale = 1 }: CanvasPro
         ref={wrapper}
         className={css.canvas}
         data-phone={layout.isPhone}
-        data-past={past && !isTold}
+        data-past={past && !isTold && !isSlowed}
         role="application"
         aria-label={t('canvas.label')}
         aria-roledescription={t('canvas.hint')}

@@ -1,6 +1,7 @@
 // Chooses the optional machines to show: external ones that are active, and on a phone the relevant ones.
 import { useMemo, useState } from 'react';
 import type { Thing } from '../../scene/story/story.ts';
+import { useLesson } from '../panels/lesson/lesson-state.ts';
 import { useScene } from '../store/scene-store.ts';
 import { useStory } from '../store/story-store.ts';
 import { parseThing, useView } from '../store/view-store.ts';
@@ -27,9 +28,10 @@ export function useWish(): { readonly wish: Wish; readonly turnTo: (machine: str
   // If nothing else matters, a phone shows the first node that runs one of the reader's pods.
   const busy = useScene((scene) => [...scene.machines.keys()].find((name) => scene.podsByNode.get(name)?.some((pod) => !isSystem(pod))));
   const showAll = useShown((shown) => shown.outside);
+  const needed = useLesson((state) => state.machines);
   const [turned, setTurned] = useState<{ readonly from: string; readonly to: readonly string[] }>({ from: '', to: [] });
 
-  const named = [...spoken.split(' '), selected, chosenPod, ...way.map((place) => place.machine)].filter((name) => name !== '');
+  const named = [...spoken.split(' '), selected, chosenPod, ...way.map((place) => place.machine), ...needed].filter((name) => name !== '');
   const outside = [...machines.values()]
     .filter(({ name, role, on }) => {
       if (role !== 'registry' && role !== 'traffic' && role !== 'cloud') return false;

@@ -1,7 +1,7 @@
 // Banners for a replay in progress and for viewing the past.
 import { useTranslation } from 'react-i18next';
 import { clock } from '../i18n/format.ts';
-import { useLesson } from '../panels/lesson/lesson-state.ts';
+import { holdsTime, useLesson } from '../panels/lesson/lesson-state.ts';
 import { useRun } from '../store/run-store.ts';
 import { useStory } from '../store/story-store.ts';
 import css from './page.module.css';
@@ -10,7 +10,7 @@ export function Past() {
   const { t } = useTranslation('page');
   const past = useRun((run) => run.past);
   const seconds = useRun((run) => Math.floor(run.nowMs / 1000));
-  const isHeld = useLesson((state) => state.step?.done === true && state.step.step.pause);
+  const isHeld = useLesson(holdsTime);
   const isTold = useStory((state) => state.told !== undefined);
   const percent = useRun((run) =>
     run.phase === 'starting' || run.replayed !== undefined ? Math.round((run.replayed ?? 0) * 100) : undefined,

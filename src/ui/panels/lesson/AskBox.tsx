@@ -2,10 +2,12 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Ask, StepProse } from '../../../lesson/lesson.ts';
-import { Button } from '../../design/Button.tsx';
 import { answer } from './lesson-store.ts';
 import css from './lesson.module.css';
 import { Inlines, plainText } from './Prose.tsx';
+
+/** The id of the form. Its button stands in the card's footer, where it is always in view. */
+export const orderForm = 'lesson-order';
 
 interface AskProps {
   readonly ask: Ask;
@@ -42,7 +44,14 @@ function Order({ ask, texts, answered }: AskProps) {
   };
   const isRight = answered?.every((each, index) => each === ask.answer[index]) === true;
   return (
-    <div className={css.ordering}>
+    <form
+      id={orderForm}
+      className={css.ordering}
+      onSubmit={(event) => {
+        event.preventDefault();
+        answer(list);
+      }}
+    >
       <ol className={css.order}>
         {list.map((option, index) => (
           <li key={option} data-option={option} data-right={answered === undefined ? undefined : ask.answer[index] === option}>
@@ -69,14 +78,11 @@ function Order({ ask, texts, answered }: AskProps) {
           </li>
         ))}
       </ol>
-      <Button onClick={() => answer(list)} data-check-order>
-        {t('checkOrder')}
-      </Button>
       {answered !== undefined && (
         <p role="status" className={isRight ? css.good : css.almost}>
           {t(isRight ? 'orderRight' : 'orderWrong')}
         </p>
       )}
-    </div>
+    </form>
   );
 }

@@ -9,12 +9,15 @@ import { leaveLesson, startLesson, useLesson } from './lesson-store.ts';
 import { lessonAfter } from './library.ts';
 import { Printed } from './Printed.tsx';
 import { Inlines, Prose } from './Prose.tsx';
+import { Terms } from './Terms.tsx';
 
 export function EndCard({ lesson, prose }: { readonly lesson: Lesson; readonly prose: LessonProse }) {
   const { t } = useTranslation('lesson');
   const language = useSettings((settings) => settings.language);
   const library = useLesson((state) => state.library);
-  const next = library === undefined ? undefined : lessonAfter(library, lesson);
+  const isShared = useLesson((state) => state.attempt.isShared === true);
+  const after = library === undefined ? undefined : lessonAfter(library, lesson);
+  const next = isShared ? lesson : after;
   return (
     <>
       <div className={css.body}>
@@ -33,6 +36,7 @@ export function EndCard({ lesson, prose }: { readonly lesson: Lesson; readonly p
           </div>
         )}
         <Printed />
+        <Terms blocks={prose.end.blocks} texts={Object.values(prose.end.texts)} />
       </div>
       <footer className={css.footer}>
         <Button onClick={leaveLesson} data-all-lessons>
@@ -40,7 +44,7 @@ export function EndCard({ lesson, prose }: { readonly lesson: Lesson; readonly p
         </Button>
         {next !== undefined && (
           <Button kind="primary" onClick={() => void startLesson(next.id)} data-next-lesson={next.id}>
-            {t('nextLesson', { title: next.prose[language]?.title })}
+            {isShared ? t('onCall.tryIt') : t('nextLesson', { title: next.prose[language]?.title })}
           </Button>
         )}
       </footer>

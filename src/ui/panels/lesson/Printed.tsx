@@ -12,18 +12,22 @@ export function Printed() {
   const { t } = useTranslation('lesson');
   const after = useLesson((state) => state.printedBefore);
   const text = useTerminal(() => lastOutput(after));
-  const isBusy = useTerminal((state) => state.busy['laptop'] === true);
+  const isBusy = useTerminal((state) => Object.values(state.busy).includes(true));
   const lines = useTerminal((state) => state.history.length);
   const box = useRef<HTMLDivElement>(null);
   const isShown = text !== undefined && (text !== '' || isBusy);
-  useEffect(() => void box.current?.scrollIntoView({ block: 'nearest' }), [isShown, isBusy, lines]);
+  // A finished step keeps its explanation in view instead.
+  const isDone = useLesson((state) => state.step?.done === true);
+  useEffect(() => {
+    if (!isDone) box.current?.scrollIntoView({ block: 'nearest' });
+  }, [isShown, isBusy, isDone, lines]);
   if (!isShown) return null;
   // A table keeps its columns and scrolls sideways. Sentences wrap.
   const isTable = /^[A-Z][A-Z -]+ {2}[A-Z]/m.test(text);
   return (
     <div className={css.printed} ref={box} data-printed>
       <pre tabIndex={0} data-table={isTable}>
-        <AnsiText text={text === '' ? '…' : text} />
+        <AnsiText text={text === '' ? t('noOutputYet') : text} />
       </pre>
       <button type="button" onClick={() => showPanel('terminal')}>
         {t('openTerminal')}

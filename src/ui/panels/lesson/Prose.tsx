@@ -7,6 +7,7 @@ import { runLine } from '../../store/actions.ts';
 import { editorStore, openText } from '../editor/editor-store.ts';
 import { useLesson } from './lesson-state.ts';
 import css from './lesson.module.css';
+import { Scene } from './Scene.tsx';
 
 export function Prose({ blocks }: { readonly blocks: readonly Block[] }) {
   return (
@@ -19,6 +20,7 @@ export function Prose({ blocks }: { readonly blocks: readonly Block[] }) {
 }
 
 function BlockOf({ block }: { readonly block: Block }) {
+  if (block.kind === 'scene') return <Scene story={block.story} caption={block.text} />;
   if (block.kind === 'code') return <pre>{block.text}</pre>;
   if (block.kind === 'paragraph')
     return (
@@ -50,7 +52,7 @@ export function Inlines({ inlines }: { readonly inlines: readonly Inline[] | und
       case 'run':
         return (
           <button key={index} type="button" className={css.run} title={t('run')} onClick={() => void runLine(inline.line)}>
-            <code>{inline.line}</code>
+            <CommandText line={inline.line} />
           </button>
         );
       case 'label':
@@ -59,6 +61,10 @@ export function Inlines({ inlines }: { readonly inlines: readonly Inline[] | und
         return <span key={index}>{inline.text}</span>;
     }
   });
+}
+
+export function CommandText({ line }: { readonly line: string }) {
+  return <code>{line.split(/( +)/).map((part, at) => (at % 2 === 0 ? <span key={at}>{part}</span> : part))}</code>;
 }
 
 /** The name of one of the lesson's manifests opens it in the editor. */
@@ -95,4 +101,9 @@ export function plainText(inlines: readonly Inline[] | undefined): string {
     return inline.kind === 'label' ? i18next.t(inline.key as 'ui:menu.powerOff') : inline.text;
   };
   return (inlines ?? []).map(say).join('');
+}
+
+/** A `ref` that brings its element into view when it appears. */
+export function scrollTo(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: 'nearest' });
 }

@@ -9,7 +9,8 @@ import { CopyButton } from './CopyButton.tsx';
 import css from './lesson.module.css';
 import { continueLesson, lessonStore, startLesson, useLesson } from './lesson-store.ts';
 import { incidentsOf, lessonIds, type Library } from './library.ts';
-import { linkTo, openTodaysIncident, today } from './links.ts';
+import { openTodaysIncident, progressLink, today } from './links.ts';
+import { scrollTo } from './Prose.tsx';
 import shelf from './shelf.module.css';
 
 const Author = lazy(() => import('./Author.tsx').then((module) => ({ default: module.Author })));
@@ -42,22 +43,28 @@ export function Shelf() {
   );
 }
 
-/** A section is open if it holds the next lesson or one that was begun. */
+/** Opens at the lesson to take next: the one opened last, or the first unfinished one after it. */
 function Course({ library }: { readonly library: Library }) {
   const { t } = useTranslation('lesson');
   const language = useSettings((settings) => settings.language);
-  const { done, left } = useLesson((state) => state.progress);
+  const { done, left, last } = useLesson((state) => state.progress);
   const ids = lessonIds(library);
   const open = ids.filter((id) => !done.includes(id));
+  const next = last in left && ids.includes(last) ? last : (open.find((id) => ids.indexOf(id) >= ids.indexOf(last)) ?? open[0]);
   const minutes = open.reduce((sum, id) => sum + (library.lessons[id]?.minutes ?? 0), 0);
   return (
     <>
       <p className={css.soft}>
         {t('course.done', { done: ids.length - open.length, count: ids.length })}
-        {minutes > 0 && ` · ${t('course.left', { hours: Math.ceil(minutes / 30) / 2 })}`}
+        {minutes > 0 &&
+          ` · ${t(minutes < 60 ? 'course.minutesLeft' : 'course.left', { hours: Math.floor(minutes / 60), minutes: minutes % 60 })}`}
       </p>
       {library.stages.map(({ id: stage, title, about, lessons }) => (
-        <details key={stage} className={shelf.stage} open={lessons.some((id) => id === open[0] || id in left)}>
+        <details
+          key={stage}
+          className={shelf.stage}
+          open={lessons.some((id) => id === next || id === last || (left[id]?.place.step ?? 0) > 0)}
+        >
           <summary>
             {title[language]}
             <span>{`${lessons.filter((id) => done.includes(id)).length}/${lessons.length}`}</span>
@@ -65,12 +72,12 @@ function Course({ library }: { readonly library: Library }) {
           </summary>
           <ul className={css.shelf}>
             {lessons.map((id) => (
-              <ShelfEntry key={id} lesson={library.lessons[id] as Lesson} number={ids.indexOf(id) + 1} />
+              <ShelfEntry key={id} lesson={library.lessons[id] as Lesson} number={ids.indexOf(id) + 1} isNext={id === next} />
             ))}
           </ul>
         </details>
       ))}
-      {done.length > 0 && <CopyButton label={t('course.carry')} makeText={() => linkTo('progress', done.join(','))} />}
+      {done.length + Object.keys(left).length > 0 && <CopyButton label={t('course.carry')} makeText={progressLink} />}
     </>
   );
 }
@@ -103,7 +110,7 @@ function OnCall({ library }: { readonly library: Library }) {
   );
 }
 
-function ShelfEntry({ lesson, number }: { readonly lesson: Lesson; readonly number: number }) {
+function ShelfEntry({ lesson, number, isNext = false }: { readonly lesson: Lesson; readonly number: number; readonly isNext?: boolean }) {
   const { t } = useTranslation('lesson');
   const language = useSettings((settings) => settings.language);
   const isDone = useLesson((state) => state.progress.done.includes(lesson.id));
@@ -114,11 +121,12 @@ function ShelfEntry({ lesson, number }: { readonly lesson: Lesson; readonly numb
   if (step > 0) facts.push(t('left', { step: step + 1, count: lesson.steps.length }));
   else if (isDone) facts.push(t('done'));
   return (
-    <li>
+    <li ref={isNext ? scrollTo : null}>
       <button
         type="button"
         onClick={() => void (step > 0 ? continueLesson(lesson.id) : startLesson(lesson.id))}
         data-lesson={lesson.id}
+        aria-current={isNext}
         data-done={isDone}
       >
         <span className={css.mark} aria-hidden="true">

@@ -2,36 +2,39 @@
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Guess } from '../../../lesson/judge.ts';
-import type { Action, Lesson, LessonProse } from '../../../lesson/lesson.ts';
+import type { Lesson, LessonProse } from '../../../lesson/lesson.ts';
 import { Button } from '../../design/Button.tsx';
-import { traffic } from '../../store/actions.ts';
 import { useRun } from '../../store/run-store.ts';
 import { useStory } from '../../store/story-store.ts';
 import { session } from '../../store/session-client.ts';
-import { AskBox } from './AskBox.tsx';
+import { useTerminal } from '../../store/terminal-store.ts';
+import { ActionButtons } from './ActionButtons.tsx';
+import { AskBox, orderForm } from './AskBox.tsx';
 import { Goals } from './Goals.tsx';
 import { showMe, skipWait } from './help.ts';
+import { lastEntryId } from './lesson-cluster.ts';
 import css from './lesson.module.css';
 import { leaveLesson, nextStep, restartStep, showHint, useLesson } from './lesson-store.ts';
 import { Printed } from './Printed.tsx';
-import { Inlines, plainText, Prose } from './Prose.tsx';
+import { Inlines, plainText, Prose, scrollTo } from './Prose.tsx';
+import { Terms } from './Terms.tsx';
 
 export function StepCard({ lesson, prose }: { readonly lesson: Lesson; readonly prose: LessonProse }) {
   const { t } = useTranslation('lesson');
-  const phase = useLesson((state) => state.phase);
-  const step = useLesson((state) => state.step);
-  const index = useLesson((state) => state.stepIndex);
+  const step = useLesson((state) => (state.rebuildsTo === undefined ? state.step : undefined));
+  const index = useLesson((state) => state.rebuildsTo ?? state.stepIndex);
   const guess = useLesson((state) => state.guess);
   const hints = useLesson((state) => state.hintsShown);
   const hasActed = useLesson((state) => state.hasActed);
-  const isBlocked = useLesson((state) => state.isElsewhere || state.obstacles.length > 0);
+  const isBlocked = useLesson((state) => state.isElsewhere || state.isStuck || state.obstacles.length > 0);
   const isForeign = useLesson((state) => state.isForeign);
   const outcome = useRef<HTMLDivElement>(null);
   const isDone = step?.done === true;
-  // The outcome appears below the goals, which is off screen on a small display.
+  // The outcome appears below the goals, which is off screen on a small display. Late output pushes it down again.
+  const lastEntry = useTerminal(lastEntryId);
   useEffect(() => {
-    if (isDone) outcome.current?.scrollIntoView({ block: 'nearest', behavior: 'smooth' });
-  }, [isDone, index]);
+    if (isDone) scrollTo(outcome.current);
+  }, [isDone, index, lastEntry]);
   const section = step === undefined ? undefined : prose.steps[step.step.id];
   // Until the learner acts, the goals would give away the answer to the guess.
   const isSecret =
@@ -47,7 +50,7 @@ export function StepCard({ lesson, prose }: { readonly lesson: Lesson; readonly 
             <Prose blocks={prose.intro} />
           </div>
         )}
-        {phase === 'preparing' && (
+        {step === undefined && (
           <p role="status" className={css.preparing}>
             {t('preparing')}
           </p>
@@ -63,9 +66,9 @@ export function StepCard({ lesson, prose }: { readonly lesson: Lesson; readonly 
                 {t('onCall.begin')} <Inlines inlines={[{ kind: 'run', line: 'kubectl get pods' }]} />
               </p>
             )}
-            {!isDone && <TrafficButton solution={step.step.solution} />}
+            {!isDone && lesson.incident === undefined && <ActionButtons solution={step.step.solution} />}
             <Printed />
-            {step.checks.length > 0 && isSecret !== true && <Goals checks={step.checks} texts={section.texts} />}
+            {step.checks.length > 0 && isSecret !== true && <Goals state={step} texts={section.texts} />}
             <div className={css.outcome} ref={outcome}>
               {step.done && section.texts['seen'] !== undefined && (
                 <p className={css.seen} role="status" data-seen>
@@ -73,6 +76,7 @@ export function StepCard({ lesson, prose }: { readonly lesson: Lesson; readonly 
                 </p>
               )}
               {guess !== undefined && <GuessBox guess={guess} prose={prose} />}
+              {step.done && step.step.pause && <p className={css.soft}>{t('paused')}</p>}
             </div>
             {step.step.hints.slice(0, isDone ? 0 : hints).map((hint) => (
               <p key={hint.id} className={css.hint} ref={scrollTo} data-hint-text>
@@ -80,13 +84,18 @@ export function StepCard({ lesson, prose }: { readonly lesson: Lesson; readonly 
               </p>
             ))}
             <Obstacles />
+            <Terms
+              blocks={[...(index === 0 ? prose.intro : []), ...section.blocks]}
+              texts={isDone || step.step.ask ? Object.values(section.texts) : []}
+            />
           </>
         )}
+        {step !== undefined && <Previous lesson={lesson} prose={prose} index={index - 1} />}
         <p className={css.ways}>
           <button type="button" onClick={leaveLesson} data-all-lessons>
             {t('all')}
           </button>
-          {hasActed && !isBlocked && step?.done === false && (
+          {!isBlocked && step?.done === false && step.checks.length > 0 && (
             <button type="button" onClick={restartStep} data-restart-step>
               {t('restart')}
             </button>
@@ -98,21 +107,19 @@ export function StepCard({ lesson, prose }: { readonly lesson: Lesson; readonly 
   );
 }
 
-/** The traffic panel is two taps away on a phone, so a step that needs traffic has its own button. */
-function TrafficButton({ solution }: { readonly solution: readonly Action[] }) {
+/** The result of the step with this index, for a reader who pressed Next too soon. */
+function Previous({ lesson, prose, index }: { readonly lesson: Lesson; readonly prose: LessonProse; readonly index: number }) {
   const { t } = useTranslation('lesson');
-  const action = solution.find((each) => each.do === 'traffic');
-  if (action === undefined) return null;
-  const { target, rate } = action;
+  const id = lesson.steps[index]?.id ?? '';
+  const question = lesson.steps.find((step) => step.ask !== undefined && (step.ask.shownBy || step.id) === id);
+  const texts = [prose.steps[id]?.texts['seen'], prose.steps[question?.id ?? '']?.texts['why']].filter((each) => each !== undefined);
+  if (texts.length === 0) return null;
   return (
-    <button type="button" className={css.run} onClick={() => traffic('client', target, rate)} data-send>
-      {t(rate > 0 ? 'traffic.send' : 'traffic.stop', { target, rate })}
-    </button>
+    <details className={css.terms} onToggle={({ currentTarget }) => scrollTo(currentTarget)}>
+      <summary>{t('previous')}</summary>
+      <Prose blocks={texts.map((inlines) => ({ kind: 'paragraph', inlines }))} />
+    </details>
   );
-}
-
-function scrollTo(element: HTMLElement | null): void {
-  element?.scrollIntoView({ block: 'nearest' });
 }
 
 function Bars({ count, at }: { readonly count: number; readonly at: number }) {
@@ -151,14 +158,15 @@ function Obstacles() {
   const { t } = useTranslation('lesson');
   const obstacles = useLesson((state) => state.obstacles);
   const isElsewhere = useLesson((state) => state.isElsewhere);
-  if (!isElsewhere && obstacles.length === 0) return null;
+  const isStuck = useLesson((state) => state.isStuck && state.step?.done === false);
+  if (!isElsewhere && !isStuck && obstacles.length === 0) return null;
   return (
-    <div className={css.obstacle} role="status">
+    <div className={css.obstacle} role="status" ref={scrollTo} data-obstacle>
       {isElsewhere ? (
         <p>{t('obstacle.elsewhere')}</p>
       ) : (
         <>
-          <p>{t('obstacle.title')}</p>
+          <p>{t(obstacles.length > 0 ? 'obstacle.title' : 'obstacle.stuck')}</p>
           {obstacles.map(({ key, name }) => (
             <p key={`${key} ${name}`}>
               <strong>{t(`obstacle.${key}`, { name })}</strong>
@@ -167,7 +175,7 @@ function Obstacles() {
         </>
       )}
       <Button onClick={restartStep} data-restart-step>
-        {t(isElsewhere ? 'obstacle.back' : 'restart')}
+        {t(isElsewhere ? 'obstacle.back' : 'obstacle.repair')}
       </Button>
     </div>
   );
@@ -180,10 +188,15 @@ function Footer() {
   const hints = useLesson((state) => state.hintsShown);
   const isShowing = useLesson((state) => state.isShowing);
   // An open question needs the room for its options.
-  if (step === undefined || (step.step.ask !== undefined && step.answered === undefined)) return null;
+  if (step === undefined || (step.step.ask?.kind === 'choose' && step.answered === undefined)) return null;
   const isOpen = !step.done && step.step.ask === undefined;
   return (
     <footer className={css.footer}>
+      {step.step.ask?.kind === 'order' && (
+        <Button type="submit" form={orderForm} data-check-order>
+          {t('checkOrder')}
+        </Button>
+      )}
       {isOpen && hints < step.step.hints.length && (
         <Button onClick={showHint} data-hint>
           {t('hint')}

@@ -5,6 +5,7 @@ import { startRun } from '../../store/boot.ts';
 import { runStore } from '../../store/run-store.ts';
 import { scene } from '../../store/scene-store.ts';
 import { session } from '../../store/session-client.ts';
+import type { TerminalEntry } from '../../store/terminal-screen.ts';
 import { terminalStore } from '../../store/terminal-store.ts';
 import { viewStore } from '../../store/view-store.ts';
 
@@ -23,6 +24,9 @@ export const view: LessonView = {
     const { entries } = terminalStore.getState();
     const shown = Object.values(entries).flatMap((list) => list.filter((entry) => entry.kind === 'stdout' || entry.kind === 'stderr'));
     return shown.sort((a, b) => a.id - b.id);
+  },
+  get inspected() {
+    return [...document.querySelectorAll<HTMLElement>('[data-inspector], [data-etcd-panel]')].map((tool) => tool.innerText).join('\n');
   },
 };
 
@@ -52,14 +56,19 @@ async function keepOwnCluster(): Promise<void> {
   if (run !== undefined) viewStore.setState({ ownCluster: { run, atMs: endMs } });
 }
 
-/** The id of the newest entry in the laptop's terminal; 0 when it is empty. */
-export function lastEntryId(): number {
-  return terminalStore.getState().entries['laptop']?.at(-1)?.id ?? 0;
+/** The entries of the terminal that changed last. */
+function newestEntries(): readonly TerminalEntry[] {
+  return Object.values(terminalStore.getState().entries).reduce((a, b) => ((a.at(-1)?.id ?? 0) > (b.at(-1)?.id ?? 0) ? a : b), []);
 }
 
-/** The output of the laptop's last command; undefined if no command came after the entry `afterId`. */
+/** The id of the newest terminal entry; 0 when there is none. */
+export function lastEntryId(): number {
+  return newestEntries().at(-1)?.id ?? 0;
+}
+
+/** The output of the last command; undefined if no command came after the entry `afterId`. */
 export function lastOutput(afterId: number): string | undefined {
-  const entries = terminalStore.getState().entries['laptop'] ?? [];
+  const entries = newestEntries();
   const at = entries.findLastIndex(({ id, kind }) => kind === 'line' && id > afterId);
   if (at < 0) return undefined;
   const texts = entries.slice(at).map(({ kind, text }) => (kind === 'stdout' || kind === 'stderr' ? text : ''));

@@ -21,13 +21,19 @@ export interface LessonState {
   /** Virtual time. */
   readonly stepStartedMs: number;
   readonly guess: Guess | undefined;
+  /** The machines that the step acts on. The picture shows them, also on a phone. */
+  readonly machines: readonly string[];
   readonly hintsShown: number;
   /** Nothing will happen for a while unless time passes quickly. */
   readonly canSkip: boolean;
   readonly isSkipping: boolean;
   readonly isShowing: boolean;
+  /** The step's own solution did not meet its goals. */
+  readonly isStuck: boolean;
+  /** The solutions of earlier steps are running, to bring the cluster to the step with this index. */
+  readonly rebuildsTo: number | undefined;
   readonly obstacles: readonly Obstacle[];
-  /** The learner has started another cluster, or has undone a part of the setup. */
+  /** The learner has started another cluster, or has undone something from before this step. */
   readonly isElsewhere: boolean;
   /** The learner has done something in this step. */
   readonly hasActed: boolean;
@@ -41,10 +47,12 @@ export const atRest = {
   step: undefined,
   stepIndex: 0,
   guess: undefined,
+  machines: [],
   hintsShown: 0,
   canSkip: false,
   isSkipping: false,
   isShowing: false,
+  isStuck: false,
   obstacles: [],
   isElsewhere: false,
   hasActed: false,
@@ -56,6 +64,7 @@ export const lessonStore = createStore<LessonState>(() => ({
   lesson: undefined,
   isForeign: false,
   attempt: {},
+  rebuildsTo: undefined,
   phase: 'list',
   ...atRest,
   stepStartedMs: 0,
@@ -71,4 +80,9 @@ export function setProgress(change: Partial<Progress>): void {
   const progress = { ...lessonStore.getState().progress, ...change };
   lessonStore.setState({ progress });
   writeProgress(progress);
+}
+
+/** The lesson slows or stops time. The picture may then be slightly behind the run, which is not worth a warning. */
+export function holdsTime({ step }: LessonState): boolean {
+  return step !== undefined && (step.step.speed !== undefined || (step.done && step.step.pause));
 }

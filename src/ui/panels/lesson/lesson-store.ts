@@ -1,23 +1,21 @@
 // Takes the learner through a lesson: starts its cluster, judges each step, saves the place. No action on the cluster ends a lesson.
-import { setupRun } from '../../../lesson/actions.ts';
-import { LessonRun, type StepState } from '../../../lesson/judge.ts';
+import { setupRun, withSetupAt } from '../../../lesson/actions.ts';
+import { LessonRun, type Place, type StepState } from '../../../lesson/judge.ts';
 import type { Lesson, LessonStep } from '../../../lesson/lesson.ts';
 import { measure } from '../../../lesson/measure.ts';
-import { findDeadEnds, findObstacles, newObstacles, type Obstacle } from '../../../lesson/obstacles.ts';
-import { LostRequests } from '../../../lesson/on-call.ts';
+import { findDeadEnds, findObstacles, unwantedObstacles, type Obstacle } from '../../../lesson/obstacles.ts';
+import { actionsBetween, mayChange, OutageLog, provenSeeds } from '../../../lesson/on-call.ts';
 import { newRun, openingMs } from '../../../session/opening.ts';
 import type { Run } from '../../../session/protocol.ts';
-import { shownStore } from '../../canvas/shown.ts';
 import { showPanel } from '../../layout/show-panel.ts';
 import { runStore } from '../../store/run-store.ts';
-import { scene } from '../../store/scene-store.ts';
 import { session } from '../../store/session-client.ts';
 import { storyStore } from '../../store/story-store.ts';
 import { leaveStory } from '../../store/telling.ts';
 import { terminalStore } from '../../store/terminal-store.ts';
 import { viewStore } from '../../store/view-store.ts';
 import { openText } from '../editor/editor-store.ts';
-import { continueHelp, longestWaitMs, stopHelp } from './help.ts';
+import { continueHelp, longestWaitMs, showMe, stopHelp } from './help.ts';
 import { awaitCluster, lastEntryId, view } from './lesson-cluster.ts';
 import { atRest, lessonStore, setProgress } from './lesson-state.ts';
 import { importLibrary, type Library } from './library.ts';
@@ -35,7 +33,11 @@ let saved: SavedStep | undefined;
 let obstaclesAtStart: readonly Obstacle[] = [];
 let inputsAtStart = 0;
 let stepBeganReal = 0;
-let lost = new LostRequests();
+let outage = new OutageLog();
+/** The run whose records and terminals are complete. A restart replaces them one after the other. */
+let judgedRun: Run | undefined;
+/** Going back to the start of this step would not help, or has not helped. */
+let needsRebuild = false;
 /** Subscriptions and timers of the present phase. */
 let stops: (() => void)[] = [];
 
@@ -47,29 +49,43 @@ export async function loadLibrary(): Promise<Library> {
 
 // ------------------------------------------------------------ into a lesson, and out of it
 
-export async function startLesson(id: string): Promise<void> {
+/** Starts a lesson of the library, at the step with this index. */
+export async function startLesson(id: string, step = 0): Promise<void> {
   const lesson = (await loadLibrary()).lessons[id];
-  if (lesson !== undefined) openLesson(lesson);
+  if (lesson === undefined) return;
+  const seeds = provenSeeds(lesson);
+  const round = lesson.setup.actions.some((action) => action.do === 'one-of') ? (lessonStore.getState().progress.rounds[id] ?? 0) : 0;
+  openLesson(lesson, { seed: seeds[round % seeds.length] as number }, { step: Math.min(step, lesson.steps.length - 1), answers: {} });
 }
 
-function setupOf(lesson: Lesson): ReturnType<typeof setupRun> {
-  const { cluster, seed } = lesson.setup;
-  return setupRun(lesson, newRun(cluster, lessonStore.getState().attempt.seed ?? seed), openingMs(cluster));
+function setupOf(lesson: Lesson, stepIndex: number): ReturnType<typeof setupRun> {
+  const present = withSetupAt(lesson, stepIndex);
+  const { cluster, seed } = present.setup;
+  return setupRun(present, newRun(cluster, lessonStore.getState().attempt.seed ?? seed), openingMs(cluster));
 }
 
-/** Starts a lesson from its first step. It need not be one of the library. */
-export function openLesson(lesson: Lesson, attempt: Attempt = {}): void {
+/** Starts a lesson, which need not be one of the library. The solutions of the steps before `place` really run, and quickly. */
+export function openLesson(lesson: Lesson, attempt: Attempt = {}, place: Place = { step: 0, answers: {} }): void {
   enter(lesson, attempt);
+  lessonStore.setState({ rebuildsTo: place.step > 0 ? place.step : undefined });
   openFile(lesson, 'web.yaml' in lesson.files ? 'web.yaml' : (lesson.setup.apply[0] ?? ''));
-  const { run, atMs } = setupOf(lesson);
-  stops.push(awaitCluster(run, atMs, () => prepare(lesson)));
+  const { run, atMs } = setupOf(lesson, 0);
+  stops.push(awaitCluster(run, atMs, () => prepare(new LessonRun(lesson, { ...place, step: 0 }))));
 }
 
-/** Continues where the lesson was left, with the cluster as it was. Starts over if an update has moved that step. */
+/** Shows the debrief of somebody's solved incident, on their run. */
+export function openDebrief(lesson: Lesson, attempt: Attempt, run: Run, untilMs: number): void {
+  enter(lesson, attempt);
+  stops.push(awaitCluster(run, untilMs, () => lessonStore.setState({ phase: 'finished' })));
+}
+
+/** Continues where the lesson was left, with the cluster as it was. Rebuilds the cluster if an update has moved that step. */
 export async function continueLesson(id: string): Promise<void> {
   const lesson = (await loadLibrary()).lessons[id];
   const left = lessonStore.getState().progress.left[id];
-  if (lesson === undefined || left === undefined || lesson.steps[left.place.step]?.id !== left.stepId) return startLesson(id);
+  if (lesson === undefined || left === undefined) return startLesson(id);
+  const step = lesson.steps.findIndex((each) => each.id === left.stepId);
+  if (step !== left.place.step) return openLesson(lesson, left.attempt, { ...left.place, step: Math.max(0, step) });
   enter(lesson, left.attempt);
   goBackTo(lesson, left);
 }
@@ -82,18 +98,19 @@ export function continueAfterReload(): boolean {
   return true;
 }
 
-/** Puts the cluster back to the start of this step. */
+/** Puts the cluster back to the start of this step: as the learner had it, or else as the earlier solutions leave it. */
 export function restartStep(): void {
-  const { lesson, attempt } = lessonStore.getState();
+  const { lesson, attempt, isStuck } = lessonStore.getState();
   if (lesson === undefined) return;
-  if (saved === undefined) openLesson(lesson, attempt);
-  else goBackTo(lesson, saved);
+  if (saved === undefined || isStuck || needsRebuild) return openLesson(lesson, attempt, judge?.place);
+  needsRebuild = true;
+  goBackTo(lesson, saved);
 }
 
 /** Shows the map of the course. The place in the lesson is kept. */
 export function leaveLesson(): void {
   // Otherwise a reload would open the linked lesson again.
-  if (location.hash.startsWith('#lesson-files=')) history.replaceState(null, '', location.pathname + location.search);
+  if (/^#(lesson-files|replay)=/.test(location.hash)) history.replaceState(null, '', location.pathname + location.search);
   rest();
   judge = undefined;
   lessonStore.setState({ lesson: undefined, phase: 'list', ...atRest });
@@ -105,13 +122,14 @@ export function leaveLesson(): void {
 
 function enter(lesson: Lesson, attempt: Attempt): void {
   rest();
-  // The lesson does the explaining, so actions only offer their stories.
+  // The lesson does the explaining, so actions start no stories.
   storyStore.setState({ tellsAtOnce: false, offered: undefined });
   if (storyStore.getState().told !== undefined) leaveStory();
   judge = undefined;
   saved = undefined;
+  needsRebuild = false;
   const isForeign = lessonStore.getState().library?.lessons[lesson.id] !== lesson;
-  lessonStore.setState({ lesson, attempt, isForeign, phase: 'preparing', ...atRest });
+  lessonStore.setState({ lesson, attempt, isForeign, rebuildsTo: undefined, phase: 'preparing', ...atRest });
   showPanel('lesson');
 }
 
@@ -121,27 +139,27 @@ function rest(): void {
   stopHelp();
 }
 
-function goBackTo(lesson: Lesson, step: SavedStep): void {
+function goBackTo(lesson: Lesson, step: Omit<SavedStep, 'stepId'>): void {
+  if (step.run === undefined) return openLesson(lesson, step.attempt, step.place);
   rest();
   lessonStore.setState({ phase: 'preparing', ...atRest, stepIndex: step.place.step });
   stops.push(awaitCluster(step.run, step.atMs, () => begin(new LessonRun(lesson, step.place))));
 }
 
 /** The setup has been replayed. The lesson opens once `setup.until` is true, which it usually is already. */
-function prepare(lesson: Lesson): void {
-  const { until } = lesson.setup;
+function prepare(lessonRun: LessonRun): void {
+  const { until } = lessonRun.lesson.setup;
   const look = (): void => {
-    if (until === undefined || measure(until, view).met) begin(new LessonRun(lesson));
+    if (until === undefined || measure(until, view).met) begin(lessonRun);
   };
   session.control({ control: 'speed', speed: prepareSpeed });
   stops.push(runStore.subscribe(look));
   look();
 }
 
-/** On a phone there is no room for a lesson and the offer to tell a story. */
-const narrow = matchMedia('(max-width: 899px)');
+// The offer to tell a story would compete with the lesson's own buttons.
 storyStore.subscribe(({ offered }) => {
-  if (offered !== undefined && narrow.matches && lessonStore.getState().phase !== 'list') storyStore.setState({ offered: undefined });
+  if (offered !== undefined && lessonStore.getState().phase !== 'list') storyStore.setState({ offered: undefined });
 });
 
 // ------------------------------------------------------------ from step to step
@@ -150,15 +168,19 @@ function begin(lessonRun: LessonRun): void {
   rest();
   judge = lessonRun;
   lessonStore.setState({ phase: 'running' });
-  const setup = setupOf(lessonRun.lesson).run;
+  judgedRun = runStore.getState().run;
+  const setup = setupOf(lessonRun.lesson, lessonRun.place.step).run;
   const hintTimer = setInterval(showDueHints, 1000);
   stops.push(
     () => clearInterval(hintTimer),
     runStore.subscribe(lookAgain),
     terminalStore.subscribe(lookAgain),
-    session.onRestart(({ preset, seed, inputs }) =>
-      lessonStore.setState({ isElsewhere: preset !== setup.preset || seed !== setup.seed || inputs.length < setup.inputs.length }),
-    ),
+    session.onRestart((run) => {
+      judgedRun = run;
+      lessonRun.skipOutput(view);
+      const isElsewhere = run.preset !== setup.preset || run.seed !== setup.seed || run.inputs.length < inputsAtStart;
+      lessonStore.setState({ isElsewhere, printedBefore: lastEntryId(), stepStartedMs: Math.min(view.nowMs, lessonRun.stepStartedMs) });
+    }),
   );
   beginStep();
 }
@@ -168,27 +190,34 @@ function beginStep(): void {
   if (judge === undefined || step === undefined) return;
   stopHelp();
   stepBeganReal = Date.now();
-  lost = new LostRequests();
-  obstaclesAtStart = findObstacles(judge.lesson, view);
+  outage = new OutageLog();
+  const index = judge.place.step;
+  const present = withSetupAt(judge.lesson, index);
+  obstaclesAtStart = findObstacles(present, view);
+  needsRebuild ||= unwantedObstacles(present, index, obstaclesAtStart, obstaclesAtStart).length > 0;
   inputsAtStart = runStore.getState().inputs;
-  lessonStore.setState({ ...atRest, stepIndex: judge.place.step, stepStartedMs: view.nowMs, printedBefore: lastEntryId() });
-  storyStore.setState({ offered: undefined });
+  lessonStore.setState({ ...atRest, stepIndex: index, stepStartedMs: view.nowMs, printedBefore: lastEntryId() });
   showWhatIsNeeded(judge.lesson, step);
   session.control({ control: 'speed', speed: step.speed ?? 1 });
   session.control({ control: 'play' });
-  void save(judge, step.id);
   lookAgain();
+  if (index < (lessonStore.getState().rebuildsTo ?? 0)) return void solveStep(judge, step);
+  lessonStore.setState({ rebuildsTo: undefined });
+  void save(judge, step.id);
 }
 
-/** Loads the step's manifest into the editor, and draws the registries if the step acts on one. */
+/** One step of a rebuild. If its solution fails, the learner takes over there. */
+async function solveStep(lessonRun: LessonRun, step: LessonStep): Promise<void> {
+  if (step.checks.length > 0) await showMe();
+  if (judge !== lessonRun) return;
+  if (lessonStore.getState().isStuck) lessonStore.setState({ rebuildsTo: undefined });
+  else nextStep();
+}
+
+/** Loads the step's manifest into the editor, and brings the machines that it acts on into the picture. */
 function showWhatIsNeeded(lesson: Lesson, { solution }: LessonStep): void {
-  for (const action of solution) {
-    if (action.do === 'apply') openFile(lesson, action.file);
-    if ('machine' in action && scene.store.getState().machines.get(action.machine)?.role === 'registry' && !shownStore.getState().outside) {
-      shownStore.setState({ outside: true });
-      stops.push(() => shownStore.setState({ outside: false }));
-    }
-  }
+  for (const action of solution) if (action.do === 'apply') openFile(lesson, action.file);
+  lessonStore.setState({ machines: solution.flatMap((action) => ('machine' in action && action.do !== 'run' ? [action.machine] : [])) });
 }
 
 async function save(lessonRun: LessonRun, stepId: string): Promise<void> {
@@ -200,7 +229,7 @@ async function save(lessonRun: LessonRun, stepId: string): Promise<void> {
   const { attempt, isForeign, progress } = lessonStore.getState();
   const inputs = run.inputs.slice(0, count);
   saved = { place, stepId, attempt, run: { ...run, inputs }, atMs: Math.max(shownMs, inputs.at(-1)?.atMs ?? 0) };
-  if (!isForeign) setProgress({ current: lesson.id, left: { ...progress.left, [lesson.id]: saved } });
+  if (!isForeign) setProgress({ current: lesson.id, last: lesson.id, left: { ...progress.left, [lesson.id]: saved } });
 }
 
 function openFile(lesson: Lesson, name: string): void {
@@ -227,35 +256,40 @@ function isSame(a: StepState, b: StepState | undefined): boolean {
 
 function lookAgain(): void {
   const before = lessonStore.getState();
-  const step = before.isElsewhere ? undefined : judge?.look(view);
+  const { run, past } = runStore.getState();
+  if (before.isElsewhere || run !== judgedRun || (past && view.nowMs < before.stepStartedMs)) return;
+  const step = judge?.look(view);
   if (judge === undefined || step === undefined) return;
   const { lesson } = judge;
   const isOutage = lesson.incident !== undefined && before.stepIndex === 0;
-  if (isOutage) lost.look(view);
+  if (isOutage) outage.look(view, judge.hasShown(lesson.incident.clues, view, view.inspected));
   if (!isSame(step, before.step)) lessonStore.setState({ step, guess: judge.guess(step.done) });
   if (step.done && before.step?.done !== true) {
-    if (step.step.pause) standStill();
+    if (step.step.pause) standStill(step.step);
     if (isOutage) {
-      const pagedMs = judge.stepStartedMs;
-      const outage = { pagedMs, fixedMs: judge.metSinceMs, requestsLost: lost.since(pagedMs) };
-      lessonStore.setState({ attempt: { ...before.attempt, outage } });
+      const milestones = outage.milestones(view, judge.stepStartedMs, judge.metSinceMs);
+      lessonStore.setState({ attempt: { ...before.attempt, milestones } });
     }
   }
+  const present = withSetupAt(lesson, before.stepIndex);
   // In an incident any means is allowed.
-  const inTheWay = isOutage ? [] : newObstacles(step.step, obstaclesAtStart, findObstacles(lesson, view));
+  const inTheWay =
+    lesson.incident === undefined ? unwantedObstacles(present, before.stepIndex, obstaclesAtStart, findObstacles(present, view)) : [];
   const obstacles = step.done ? [] : [...inTheWay, ...findDeadEnds(step, view)];
   if (JSON.stringify(obstacles) !== JSON.stringify(before.obstacles)) lessonStore.setState({ obstacles });
   const hasActed = runStore.getState().inputs > inputsAtStart;
-  const isWaiting = hasActed || step.step.solution.every((action) => action.do === 'wait');
+  const isBusy = Object.values(terminalStore.getState().busy).includes(true);
+  const hasChanged = hasActed && (isBusy || actionsBetween(view.moments, before.stepStartedMs, Infinity).some(mayChange));
+  const isWaiting = hasChanged || step.step.solution.every((action) => action.do === 'wait');
   const canSkip = !step.done && obstacles.length === 0 && isWaiting && longestWaitMs(step.step) >= longWaitMs;
   if (canSkip !== before.canSkip || hasActed !== before.hasActed) lessonStore.setState({ canSkip, hasActed });
   continueHelp();
 }
 
-/** Stops time at the moment that is shown, although the run may be a little ahead of it. */
-function standStill(): void {
+/** Stops time. In slow motion it stops at the moment that is shown, although the run may be a little ahead of it. */
+function standStill({ speed }: LessonStep): void {
   session.control({ control: 'pause' });
-  session.control({ control: 'seek', toMs: view.nowMs });
+  if (speed !== undefined) session.control({ control: 'seek', toMs: view.nowMs });
 }
 
 export function answer(values: readonly string[]): void {
@@ -267,7 +301,10 @@ export function nextStep(): void {
   const { lesson, progress, attempt, isForeign } = lessonStore.getState();
   if (judge === undefined || lesson === undefined) return;
   judge.advance(view);
-  if (!judge.isFinished) return beginStep();
+  needsRebuild = false;
+  const { step, place } = judge;
+  if (step?.cluster !== undefined) return goBackTo(lesson, { ...setupOf(lesson, place.step), place, attempt });
+  if (step !== undefined) return beginStep();
   rest();
   session.control({ control: 'play' });
   lessonStore.setState({ phase: 'finished', ...atRest, printedBefore: lastEntryId() });
@@ -277,6 +314,7 @@ export function nextStep(): void {
   setProgress({
     current: '',
     left,
+    rounds: { ...progress.rounds, [lesson.id]: (progress.rounds[lesson.id] ?? 0) + 1 },
     done: [...new Set([...progress.done, lesson.id])],
     days: [...new Set([...progress.days, ...solvedDays])],
   });

@@ -1,8 +1,9 @@
 // The course: its sections and lessons, loaded on first use.
-import type { Lesson, LessonProse, Stage } from '../../../lesson/lesson.ts';
+import type { Lesson, LessonProse, Stage, Term } from '../../../lesson/lesson.ts';
 
 export interface Library {
   readonly stages: readonly Stage[];
+  readonly terms: readonly Term[];
   readonly lessons: Readonly<Record<string, Lesson>>;
 }
 

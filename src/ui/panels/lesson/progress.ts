@@ -1,18 +1,21 @@
 // Course progress, saved between visits (never in an embed): lessons that are done, and where others were left, with the recorded run that
 // brings the cluster back to exactly that moment.
 import type { Place } from '../../../lesson/judge.ts';
-import type { Outage } from '../../../lesson/on-call.ts';
+import type { Milestone } from '../../../lesson/on-call.ts';
 import type { Run } from '../../../session/protocol.ts';
 import { embedOptions } from '../../embed/options.ts';
 
 /** One go at a lesson or an incident. */
 export interface Attempt {
-  /** Both are set for today's incident. */
+  /** Set for today's incident. */
   readonly day?: number;
   readonly seed?: number;
   /** The learner pressed "Show me". */
   readonly wasShown?: boolean;
-  readonly outage?: Outage;
+  /** Of a solved outage. */
+  readonly milestones?: readonly Milestone[];
+  /** It came from a replay link. */
+  readonly isShared?: boolean;
 }
 
 /** The beginning of a step. */
@@ -20,8 +23,9 @@ export interface SavedStep {
   readonly place: Place;
   readonly stepId: string;
   readonly attempt: Attempt;
-  readonly run: Run;
-  readonly atMs: number;
+  /** Missing if the place came from a link: the earlier steps' solutions then rebuild the cluster. */
+  readonly run?: Run;
+  readonly atMs?: number;
 }
 export interface Progress {
   readonly done: readonly string[];
@@ -30,10 +34,14 @@ export interface Progress {
   readonly left: Readonly<Record<string, SavedStep>>;
   /** The lesson that a reload goes on with; '' for none. */
   readonly current: string;
+  /** The lesson that was opened last; the map opens there. */
+  readonly last: string;
+  /** How often each lesson was finished. One with varying faults uses its next seed each time. */
+  readonly rounds: Readonly<Record<string, number>>;
 }
 
 const key = 'terrarium.lessons';
-const none: Progress = { done: [], days: [], left: {}, current: '' };
+const none: Progress = { done: [], days: [], left: {}, current: '', last: '', rounds: {} };
 
 export function readProgress(): Progress {
   if (embedOptions !== undefined) return none;

@@ -1,0 +1,33 @@
+// Explains the terms that a screen uses, for readers who skipped the lesson that taught them, or took it a week ago.
+import { useTranslation } from 'react-i18next';
+import type { Block, Inline } from '../../../lesson/lesson.ts';
+import { useSettings } from '../../store/settings.ts';
+import { useLesson } from './lesson-state.ts';
+import css from './lesson.module.css';
+import { plainText, scrollTo } from './Prose.tsx';
+
+export function Terms({
+  blocks,
+  texts,
+}: {
+  readonly blocks: readonly Block[];
+  readonly texts: readonly (readonly Inline[] | undefined)[];
+}) {
+  const { t } = useTranslation('lesson');
+  const language = useSettings((settings) => settings.language);
+  const terms = useLesson((state) => state.library?.terms) ?? [];
+  const text = [...blocks.map((block) => (block.kind === 'paragraph' ? block.inlines : [])), ...texts].map(plainText).join(' ');
+  // The glossary begins with the basic terms, and the rarer ones matter more here.
+  const used = terms.filter((term) => new RegExp(`(?<![a-z가-힣])${term[language]}s?(?![a-z])`, 'i').test(text)).toReversed();
+  if (used.length === 0) return null;
+  return (
+    <details className={css.terms} onToggle={({ currentTarget }) => scrollTo(currentTarget)} data-terms>
+      <summary>{t('terms', { names: used.map((term) => term[language]).join(', ') })}</summary>
+      {used.map((term) => (
+        <p key={term.en}>
+          <strong>{term[language]}</strong> {term.means[language]}
+        </p>
+      ))}
+    </details>
+  );
+}
