@@ -1,553 +1,268 @@
 // The flow of one input, hop by hop in causal order. The user's request is shown stage by stage. Its consequences are shown in detail for
 // the first pod (or the request's object) and summarized for the others.
+import type { Pod } from '../api/generated/core-v1.ts';
+import { isConditionTrue } from '../api/meta/conditions.ts';
 import type { EventId } from '../kernel/host.ts';
 import type { TraceEvent } from '../kernel/world.ts';
-import { parseKey, type Stored, type StoredPod } from './folds/stored-object.ts';
+import { countCompletedPods, workloads } from './flow/completion.ts';
+import { FollowedPod } from './flow/followed-pod.ts';
+import { HopList, type Hop } from './flow/hop-list.ts';
+import { FlowRequests, mayWrite, writeVerbs, type FlowRequest, type WriteKind } from './flow/requests.ts';
+import { parseKey } from './folds/stored-object.ts';
 import type { ObjectChange } from './folds/etcd.ts';
 import { sentence, type Sentence } from './sentences.ts';
-import { objectOfKey, describeEvent, displayNameOf, type Stage, type TracedEvent } from './describe-event.ts';
+import { objectOfKey, displayNameOf, type TracedEvent } from './describe-event.ts';
 import type { TraceStore } from './trace-store.ts';
-import type { WhyStep } from './why.ts';
 
-/** One hop of a flow, in causal order. */
-export interface Hop extends WhyStep {
-  readonly stage: Stage;
-}
+type EventOf<Type> = Extract<TracedEvent, { readonly type: Type }>;
 
-/** After the end the last consequences (endpoints, rules) are still told. */
+/** Endpoints and Service rules change after the requested state is reached; the flow still shows them. */
 const followAfterEndMs = 5000;
-const maxHops = 120;
-/** Every stored change searches the remembered requests, so a large rollout must forget the oldest. */
-const maxRequests = 64;
-const maxOtherPods = 6;
-const writes = new Set(['create', 'update', 'patch', 'delete', 'deletecollection']);
-const workloads = new Set(['deployments', 'replicasets', 'statefulsets', 'daemonsets', 'jobs', 'replicationcontrollers']);
-/** The controllers that appear in a flow. The others watch everything but do nothing relevant. */
-const shownControllers =
-  /^(deployment|replicaset|statefulset|daemonset|job|cronjob|replicationcontroller|endpointslice|taint-eviction|node-lifecycle|namespace|horizontalpodautoscal)/;
-
-interface Request {
-  readonly id: EventId;
-  readonly verb: string;
-  readonly kind: 'lead' | 'person' | 'system';
-  /** It creates pods, whose admission is worth telling for the first one. */
-  readonly pods: boolean;
-  readonly server: string;
-  readonly resource: string;
-  readonly namespace: string;
-  readonly name: string;
-  stored: boolean;
-  user: string;
-  plugins: number;
-}
+const maxMutationHops = 3;
+const discoveryPath = /\/openapi\/|^\/apis?(\?|$|\/[^/]+\/[^/?]+(\?|$))|^\/api\/v1(\?|$)|\/version/;
+const workloadControllers = ['deployment', 'statefulset', 'daemonset', 'job', 'cronjob'];
+/** The controllers whose decisions appear in a flow, by the start of their names. */
+const shownControllers = [
+  ...workloadControllers,
+  'replicaset',
+  'replicationcontroller',
+  'taint-eviction',
+  'node-lifecycle',
+  'namespace',
+  'horizontalpodautoscal',
+];
 
 export class Flow {
   readonly root: EventId;
-  readonly hops: Hop[] = [];
-  private readonly trace: TraceStore;
-  private readonly requests = new Map<EventId, Request>();
-  private readonly seenKeys = new Set<string>();
-  private lead: Request | undefined;
+  private readonly list = new HopList();
+  private readonly pod = new FollowedPod(this.list);
+  private readonly requests: FlowRequests;
+  private readonly isExternal: boolean;
+  /** The user's first write, with its etcd key, its Raft index and the time at which it was stored. */
+  private lead: FlowRequest | undefined;
   private leadKey = '';
   private leadIndex = Infinity;
   private storedMs = -1;
-  /** Hops of a read, told only when no write came. */
-  private reading: { request: Request; hops: Hop[] } | undefined;
-  private deleting = false;
-  private pod = '';
-  private node = '';
-  /** Watch messages that left before the answer of the write they are about. */
-  private early: { readonly key: string; readonly event: TraceEvent }[] = [];
-  private podUid = '';
-  private podReady = false;
-  private hasSandbox = false;
-  private otherPods = 0;
+  /** The user's latest read. Its hops are shown only if the command writes nothing. */
+  private read: { request?: FlowRequest; readonly events: TraceEvent[] } | undefined;
+  /** The first watch event of each key that was sent before the hop of its write. */
+  private readonly heldWatchEvents = new Map<string, TraceEvent>();
+  private isDeleting = false;
   private hasCreatedPods = false;
-  private finished = false;
-  private finishedMs = 0;
-
-  private readonly fromOutside: boolean;
+  private finishedMs = Infinity;
 
   constructor(trace: TraceStore, root: TraceEvent) {
-    this.trace = trace;
-    this.fromOutside = root.data.type === 'gateway.request';
     this.root = root.id;
-    const told = describeEvent(root);
-    if (told !== undefined) this.push(root, told.stage, told.sentence);
+    this.requests = new FlowRequests(trace, root.id);
+    this.isExternal = root.data.type === 'gateway.request';
+    this.list.add(root);
   }
 
-  private push(event: TraceEvent, stage: Stage, text: Sentence): void {
-    if (this.hops.length >= maxHops) return;
-    this.add(this.hop(event, stage, text));
+  get hops(): readonly Hop[] {
+    return this.list.items;
   }
 
-  private add(hop: Hop): void {
-    const last = this.hops.at(-1);
-    // A hop that was held back gets the previous hop's time, so that times never decrease.
-    const atMs = last === undefined ? hop.atMs : Math.max(hop.atMs, last.atMs);
-    this.hops.push({ ...hop, atMs });
+  get done(): boolean {
+    return this.finishedMs !== Infinity;
   }
 
-  private hop(event: TraceEvent, stage: Stage, text: Sentence): Hop {
-    return {
-      event: event.id,
-      atMs: event.atMs,
-      machine: event.machine,
-      process: event.process,
-      sentence: text,
-      stage,
-    };
-  }
-
-  private once(key: string): boolean {
-    if (this.seenKeys.has(key)) return false;
-    this.seenKeys.add(key);
-    return true;
-  }
-
-  /**
-   * Finds an event's request by walking up its causes, across at most one message. Causes through etcd are useless, because writes are
-   * batched there.
-   */
-  private requestOf(event: TraceEvent): Request | undefined {
-    let wires = 0;
-    for (let id = event.cause, steps = 0; id !== 0 && id >= this.root && steps < 24; id = this.trace.cause(id), steps++) {
-      const request = this.requests.get(id);
-      if (request !== undefined) return request;
-      const type = this.trace.type(id);
-      if (type.startsWith('etcd.') || (type === 'net.message' && ++wires > 1)) return undefined;
-    }
-    return undefined;
-  }
-
-  /** Whether a proposed write is the one that the person asked for. */
-  private isLeadWrite(key: string | undefined): boolean {
-    const { lead } = this;
-    const parts = key === undefined || lead === undefined || lead.stored ? undefined : parseKey(key, null);
-    return (
-      parts !== undefined &&
-      lead !== undefined &&
-      lead.resource.split(/[./]/)[0] === parts.resource &&
-      lead.namespace === parts.namespace &&
-      (lead.name === '' || lead.name === parts.name)
-    );
-  }
-
-  /** The request that a stored change answers: the oldest open one of that server for that object. */
-  private requestFor(event: TraceEvent, key: string, change: 'create' | 'update' | 'delete'): Request | undefined {
-    const parts = parseKey(key, null);
-    if (parts === undefined) return undefined;
-    for (const request of this.requests.values()) {
-      if (request.name !== '' && request.name !== parts.name) continue;
-      if (
-        request.stored ||
-        !writes.has(request.verb) ||
-        request.server !== event.machine ||
-        (request.resource.split(/[./]/)[0] as string) !== parts.resource ||
-        request.namespace !== parts.namespace
-      )
-        continue;
-
-      if ((request.verb === 'create') !== (change === 'create') && !request.resource.includes('/') && request.verb !== 'patch') continue;
-      return request;
-    }
-    return undefined;
-  }
-
+  /** Takes the next event that the root has caused. */
   see(event: TraceEvent): void {
-    if (this.finished && event.atMs > this.finishedMs + followAfterEndMs) return;
+    if (event.atMs > this.finishedMs + followAfterEndMs) return;
+    const { list, lead } = this;
     const data = event.data as TracedEvent;
     switch (data.type) {
       case 'kubectl.request':
-        if (data.verb !== 'GET' && this.lead === undefined && this.once('kubectl.request')) this.plain(event);
-        else if (
-          data.verb === 'GET' &&
-          this.lead === undefined &&
-          !/\/openapi\/|^\/apis?(\?|$|\/[^/]+\/[^/?]+(\?|$))|^\/api\/v1(\?|$)|\/version/.test(data.path)
-        )
-          this.startReading(event);
+        if (lead !== undefined) return;
+        if (data.verb !== 'GET') list.addOnce('kubectl.request', event);
+        else if (!discoveryPath.test(data.path)) this.read = { events: [event] };
         return;
       case 'lb.forwarded':
-        if (this.lead === undefined && this.once('lb')) this.plain(event);
+        if (lead === undefined) list.addOnce('lb', event);
         return;
       case 'apiserver.received':
-        this.received(event, data);
-        return;
-      case 'apiserver.authenticated': {
-        const request = this.requestOf(event);
-        if (request === undefined) return;
-        request.user = data.user;
-        this.stage(event, request);
-        return;
-      }
+        return this.onReceived(event, data);
+      case 'apiserver.authenticated':
       case 'apiserver.queued':
       case 'apiserver.authorized':
       case 'apiserver.policy':
       case 'apiserver.webhook':
       case 'apiserver.validated':
       case 'apiserver.refused':
-        this.stage(event, this.requestOf(event));
-        return;
-      case 'apiserver.mutated': {
-        const request = this.requestOf(event);
-        if (request !== undefined && (request.kind === 'lead' || (request.pods && !this.hasCreatedPods)) && request.plugins++ < 3)
-          this.plain(event);
-        return;
-      }
+        return this.onStage(event, data);
+      case 'apiserver.mutated':
+        return this.onMutated(event);
       case 'etcd.proposed':
-        if (this.isLeadWrite(data.key) && this.once('proposed')) {
-          this.leadIndex = data.index;
-          this.plain(event);
-        }
-        return;
+        if (lead?.isStored !== false || !mayWrite(lead, parseKey(data.key ?? '', null)) || !list.isFirst('proposed')) return;
+        this.leadIndex = data.index;
+        return list.add(event);
       case 'etcd.appended':
-        if (data.index >= this.leadIndex && !this.seenKeys.has('committed') && this.once(`appended ${data.member}`)) this.plain(event);
+        if (data.index >= this.leadIndex && !list.marks.has('committed')) list.addOnce(`appended ${data.member}`, event);
         return;
       case 'etcd.committed':
-        if (data.index >= this.leadIndex && this.once('committed')) this.plain(event);
+        if (data.index >= this.leadIndex) list.addOnce('committed', event);
         return;
       case 'apiserver.stored':
-        this.stored(event, data.key, data.change);
-        return;
-      case 'apiserver.responded': {
-        const request = this.requestOf(event);
-        const isLead =
-          request?.kind === 'lead' || (this.lead?.stored === true && this.lead.server === event.machine && event.atMs === this.storedMs);
-        if (isLead && this.once('responded')) {
-          this.plain(event);
-          this.release(this.leadKey);
-        } else if (request !== undefined && request === this.reading?.request) this.hold(event);
-        return;
-      }
+        return this.onStored(event, data.key, data.change);
+      case 'apiserver.responded':
+        return this.onResponded(event);
       case 'apiserver.watch-sent':
-        this.watched(event, data.key, data.change);
+        return this.onWatchSent(event);
+      case 'controller.reconcile':
+        if (workloadControllers.includes(data.controller) && this.leadKey.endsWith(`/${data.key}`)) list.addOnce('reconcile', event);
+        return;
+      case 'controller.decided':
+        if (shownControllers.some((name) => data.controller.startsWith(name)))
+          list.addOnce(`decided ${data.controller} ${data.action}`, event);
         return;
       case 'shell.done':
-        this.endReading();
-        if (data.exitCode !== 0 && !this.finished) this.finish(event, sentence('done.failed', { code: data.exitCode }));
-        return;
+        return this.onCommandDone(event, data.exitCode);
       default:
-        this.later(event, data);
+        this.pod.see(event, this.isDeleting);
     }
   }
 
-  private plain(event: TraceEvent): void {
-    const told = describeEvent(event);
-    if (told !== undefined) this.push(event, told.stage, told.sentence);
+  /** Takes a change in etcd, and ends the flow once the requested state is stored. */
+  changed(event: TraceEvent, { key, parts, after }: ObjectChange): void {
+    if (this.done || this.leadKey === '') return;
+    if (this.isDeleting && key === this.leadKey && after === null) this.finish(event, sentence('done.deleted', objectOfKey(key)));
+    if (this.isDeleting || after === null) return;
+    if (key === this.leadKey && workloads.has(parts.resource) && this.list.marks.has('responded')) {
+      const { kind, name } = objectOfKey(key);
+      const ready = countCompletedPods(parts.resource, after);
+      if (ready !== undefined) this.finish(event, sentence('done.workload', { kind, name, ready }));
+    }
+    const isFollowedPod = parts.resource === 'pods' && `${parts.namespace}/${parts.name}` === this.pod.name;
+    if (!isFollowedPod || workloads.has(objectOfKey(this.leadKey).resource)) return;
+    const { spec, status } = after as Pod;
+    if (isConditionTrue(status?.conditions, 'Ready'))
+      this.finish(event, sentence('done.pod', { pod: this.pod.name, node: spec.nodeName ?? '' }));
   }
 
-  // ------------------------------------------------------------ requests
-
-  private received(
-    event: TraceEvent,
-    data: {
-      readonly verb: string;
-      readonly userAgent: string;
-      readonly resource: string;
-      readonly namespace: string;
-      readonly name: string;
-    },
-  ): void {
-    const isWrite = writes.has(data.verb);
+  private onReceived(event: TraceEvent, { verb, userAgent, resource, namespace, name }: EventOf<'apiserver.received'>): void {
+    const isWrite = writeVerbs.has(verb);
     // An external request counts as the user's, whatever its user agent.
-    const fromPerson = data.userAgent.startsWith('kubectl') || (this.fromOutside && this.lead === undefined);
-    let kind: Request['kind'] = 'system';
-    if (fromPerson && isWrite) kind = this.lead === undefined ? 'lead' : 'person';
-    const { verb, resource, namespace, name } = data;
-    const request: Request = {
-      id: event.id,
-      verb,
-      kind,
-      pods: resource === 'pods' && verb === 'create',
-      server: event.machine,
-      resource,
-      namespace,
-      name,
-      stored: false,
-      user: '',
-      plugins: 0,
-    };
-    if (!isWrite && fromPerson && this.lead === undefined && this.reading !== undefined && data.resource !== '')
-      this.reading.request = request;
-    else if (!isWrite) return;
-    this.requests.set(event.id, request);
-    if (this.requests.size > maxRequests) this.requests.delete(this.requests.keys().next().value as EventId);
-    if (kind === 'lead') {
-      this.lead = request;
-      this.reading = undefined;
-      this.plain(event);
+    const isFromUser = userAgent.startsWith('kubectl') || (this.isExternal && this.lead === undefined);
+    const userKind = this.lead === undefined ? 'lead' : 'user';
+    const kind = isFromUser && isWrite ? userKind : 'other';
+    const request: FlowRequest = { kind, verb, server: event.machine, resource, namespace, name, isStored: false, user: '', mutations: 0 };
+    if (!isWrite) {
+      if (!isFromUser || this.read === undefined || resource === '') return;
+      this.read.request = request;
     }
+    this.requests.add(event.id, request);
+    if (kind !== 'lead') return;
+    this.lead = request;
+    this.read = undefined;
+    this.list.add(event);
   }
 
-  private startReading(event: TraceEvent): void {
-    const told = describeEvent(event);
-    this.reading = {
-      request: {
-        id: 0,
-        verb: 'get',
-        kind: 'person',
-        pods: false,
-        server: '',
-        resource: '',
-        namespace: '',
-        name: '',
-        stored: true,
-        user: '',
-        plugins: 0,
-      },
-      hops: told === undefined ? [] : [this.hop(event, told.stage, told.sentence)],
-    };
-  }
-
-  private hold(event: TraceEvent): void {
-    const told = describeEvent(event);
-    if (told !== undefined && this.reading !== undefined) this.reading.hops.push(this.hop(event, told.stage, told.sentence));
-  }
-
-  private endReading(): void {
-    if (this.reading !== undefined && this.lead === undefined) for (const hop of this.reading.hops) this.add(hop);
-    this.reading = undefined;
-  }
-
-  private stage(event: TraceEvent, request: Request | undefined): void {
+  private onStage(event: TraceEvent, data: TracedEvent): void {
+    const request = this.requests.findByCause(event);
     if (request === undefined) return;
-    if (request.kind === 'lead' || (request.kind === 'person' && event.data.type === 'apiserver.refused')) this.plain(event);
-    else if (request === this.reading?.request) this.hold(event);
+    if (data.type === 'apiserver.authenticated') request.user = data.user;
+    if (request.kind === 'lead' || (request.kind === 'user' && data.type === 'apiserver.refused')) this.list.add(event);
+    else if (request === this.read?.request) this.read.events.push(event);
   }
 
-  private stored(event: TraceEvent, key: string, change: 'create' | 'update' | 'delete'): void {
-    const request = this.requestFor(event, key, change);
+  /** Admission is shown for the user's write and for the first pod. */
+  private onMutated(event: TraceEvent): void {
+    const request = this.requests.findByCause(event);
     if (request === undefined) return;
-    request.stored = true;
-    const { kind, name, resource } = objectOfKey(key);
+    const createsFirstPod = request.resource === 'pods' && request.verb === 'create' && !this.hasCreatedPods;
+    if ((request.kind === 'lead' || createsFirstPod) && request.mutations++ < maxMutationHops) this.list.add(event);
+  }
+
+  private onResponded(event: TraceEvent): void {
+    const request = this.requests.findByCause(event);
+    // The causes of a successful write's response lead through etcd, so it is recognised by place and time.
+    const answersLead = request?.kind === 'lead' || (this.lead?.server === event.machine && event.atMs === this.storedMs);
+    if (answersLead && this.list.isFirst('responded')) {
+      this.list.add(event);
+      this.releaseWatchEvent(this.leadKey);
+    } else if (request !== undefined && request === this.read?.request) this.read.events.push(event);
+  }
+
+  private onStored(event: TraceEvent, key: string, change: WriteKind): void {
+    const request = this.requests.findByWrite(event.machine, key, change);
+    if (request === undefined) return;
+    request.isStored = true;
+    const { name, resource } = objectOfKey(key);
     if (resource === 'events' || resource === 'leases') return;
-    if (request.kind === 'lead') {
-      if (this.leadKey === '') {
-        this.leadKey = key;
-        this.storedMs = event.atMs;
-      }
-      this.deleting = request.verb === 'delete';
-      if (resource === 'pods' && this.pod === '') this.followPod(name);
-      if (this.once(`store ${key}`)) this.plain(event);
-      return;
-    }
-    if (request.kind === 'person') {
-      if (this.once(`store ${key} ${change}`)) this.plain(event);
-      return;
-    }
-    const who = displayNameOf(request.user);
-    if (resource === 'endpointslices' || resource === 'endpoints') {
-      if (
-        resource === 'endpointslices' &&
-        change !== 'delete' &&
-        (this.pod === '' || this.podReady || this.deleting) &&
-        this.once(`endpoints ${name}`)
-      )
-        this.push(event, 'endpoints', sentence('endpoints.updated', { name }));
-      return;
-    }
-    if (!this.isWorthAHop(key, change, who)) return;
-    if (change === 'create' && resource === 'pods' && this.pod === '') this.followPod(name);
-    this.push(event, 'controller', sentence(`write.${change}`, { who, kind, name }));
-    if (change !== 'create') return;
-    this.seenKeys.add(`stored ${key}`);
-    if (resource === 'pods') this.hasCreatedPods = true;
-    this.release(key);
+    if (request.kind === 'other') return this.onControllerWrite(event, key, change, displayNameOf(request.user));
+    if (request.kind === 'user') return this.list.addOnce(`store ${key} ${change}`, event);
+    this.leadKey = key;
+    this.storedMs = event.atMs;
+    this.isDeleting = request.verb === 'delete';
+    if (resource === 'pods') this.pod.followIfFirst(name);
+    this.list.add(event);
   }
 
-  /** Whether a controller's write is told. Of many pods only the first is, and of many updates only one. */
-  private isWorthAHop(key: string, change: 'create' | 'update' | 'delete', writer: string): boolean {
+  private onControllerWrite(event: TraceEvent, key: string, change: WriteKind, writer: string): void {
+    const { kind, name, resource } = objectOfKey(key);
+    if (resource === 'endpoints') return;
+    if (resource === 'endpointslices') {
+      const isRelevant = change !== 'delete' && (this.pod.name === '' || this.pod.isReady || this.isDeleting);
+      if (isRelevant && this.list.isFirst(`endpoints ${name}`))
+        this.list.addAs(event, 'endpoints', sentence('endpoints.updated', { name }));
+      return;
+    }
+    if (!this.isWorthAHop(key, change, writer)) return;
+    this.list.addAs(event, 'controller', sentence(`write.${change}`, { who: writer, kind, name }));
+    if (change !== 'create') return;
+    this.list.marks.add(`stored ${key}`);
+    if (resource === 'pods') {
+      this.pod.followIfFirst(name);
+      this.hasCreatedPods = true;
+    }
+    this.releaseWatchEvent(key);
+  }
+
+  /** Whether a controller's write is shown. Of many pods only the first is, and of many updates only one. */
+  private isWorthAHop(key: string, change: WriteKind, writer: string): boolean {
     const { name, resource } = objectOfKey(key);
     switch (change) {
       case 'create':
-        return resource !== 'pods' || this.once(`first pod of ${writer}`);
+        return resource !== 'pods' || this.list.isFirst(`first pod of ${writer}`);
       case 'update':
-        return resource !== 'pods' && resource !== 'nodes' && this.once(`update ${key}`) && key !== this.leadKey;
+        return resource !== 'pods' && resource !== 'nodes' && this.list.isFirst(`update ${key}`) && key !== this.leadKey;
       case 'delete':
-        return resource !== 'pods' || this.pod === '' || name === this.pod;
+        return resource !== 'pods' || this.pod.name === '' || name === this.pod.name;
     }
   }
 
-  private followPod(pod: string): void {
-    this.pod = pod;
-  }
-
-  private watched(event: TraceEvent, key: string, change: string): void {
+  /** Watchers often learn of a write before its writer does. The flow shows the write first, so it holds such an event back. */
+  private onWatchSent(event: TraceEvent): void {
+    const { key, change } = event.data as EventOf<'apiserver.watch-sent'>;
     const resource = parseKey(key, null)?.resource ?? '';
     if (resource === 'endpointslices' || !(key === this.leadKey || workloads.has(resource) || resource === 'pods')) return;
-    if (resource === 'pods' && this.pod !== '' && !key.endsWith(`/${this.pod}`)) return;
-    const isPod = resource === 'pods';
-    if (key === this.leadKey ? !this.seenKeys.has('responded') : !this.seenKeys.has(`stored ${key}`) && change === 'ADDED') {
-      // The write has not been answered yet: told after it, as it is read.
-      if (!(isPod && this.pod !== '')) this.early.push({ key, event });
-      return;
-    }
-    if (this.leadKey === '') {
-      this.early.push({ key, event });
-      return;
-    }
-    if (this.once(`watch ${resource === 'pods' && change !== 'DELETED' ? 'pods' : `${key} ${change === 'DELETED' ? change : ''}`}`))
-      this.plain(event);
+    const followsPod = resource === 'pods' && this.pod.name !== '';
+    if (followsPod && !key.endsWith(`/${this.pod.name}`)) return;
+    const { marks } = this.list;
+    const isEarly = key === this.leadKey ? !marks.has('responded') : change === 'ADDED' && !marks.has(`stored ${key}`);
+    if (isEarly && followsPod) return;
+    if (isEarly || this.leadKey === '') {
+      if (!this.heldWatchEvents.has(key)) this.heldWatchEvents.set(key, event);
+    } else if (change === 'DELETED') this.list.addOnce(`watch ${key} deleted`, event);
+    else this.list.addOnce(`watch ${resource === 'pods' ? 'pods' : key}`, event);
   }
 
-  private release(key: string): void {
-    const held = this.early.filter((each) => each.key === key);
-    if (held.length === 0) return;
-    this.early = this.early.filter((each) => each.key !== key);
-    for (const { event } of held.slice(0, 1))
-      this.watched(event, key, (event.data as TracedEvent & { readonly type: 'apiserver.watch-sent' }).change);
+  private releaseWatchEvent(key: string): void {
+    const event = this.heldWatchEvents.get(key);
+    this.heldWatchEvents.delete(key);
+    if (event !== undefined) this.onWatchSent(event);
   }
 
-  // ------------------------------------------------------------ consequences
-
-  private isPod(pod: string, uid: string): boolean {
-    if (this.podUid !== '' && uid !== '') return uid === this.podUid;
-    const same = this.pod !== '' && (pod === this.pod || this.pod.endsWith(`/${pod}`));
-    if (same && uid !== '') this.podUid = uid;
-    return same;
-  }
-
-  private later(event: TraceEvent, data: TracedEvent): void {
-    switch (data.type) {
-      case 'controller.reconcile':
-        if (
-          /^(deployment|statefulset|daemonset|job|cronjob)$/.test(data.controller) &&
-          this.leadKey.endsWith(`/${data.key}`) &&
-          this.once('reconcile')
-        )
-          this.plain(event);
-        return;
-      case 'controller.decided':
-        if (
-          shownControllers.test(data.controller) &&
-          !/endpoint/.test(data.controller) &&
-          this.once(`decided ${data.controller} ${data.action}`)
-        )
-          this.plain(event);
-        return;
-      case 'scheduler.decided':
-        if (this.pod === '') this.followPod(data.pod);
-        if (this.isPod(data.pod, data.uid) && this.once(`decided ${data.node}`)) this.plain(event);
-        return;
-      case 'scheduler.bound':
-        if (this.isPod(data.pod, '')) this.node = data.node;
-        if (this.isPod(data.pod, '') && this.once('bound')) this.plain(event);
-        else if (!this.isPod(data.pod, '')) this.otherPod(event, data.pod, data.node);
-        return;
-      case 'kubelet.pod-seen':
-      case 'kubelet.rejected':
-      case 'kubelet.volumes-mounted':
-      case 'kubelet.mount-failed':
-      case 'kubelet.container-started':
-      case 'kubelet.container-failed':
-      case 'kubelet.container-died':
-      case 'kubelet.container-killing':
-      case 'kubelet.backoff':
-      case 'kubelet.probe':
-      case 'kubelet.pod-removed':
-        if (this.pod === '' && data.type === 'kubelet.pod-seen' && data.source === 'api') this.followPod(data.pod);
-        if (this.isPod(data.pod, data.uid)) this.addOnce(event);
-        return;
-      case 'kubelet.status':
-        if (!this.isPod(data.pod, data.uid)) return;
-        if (data.ready) this.podReady = true;
-        if (!this.deleting && (data.ready || data.phase !== 'Pending')) this.addOnce(event);
-        return;
-      case 'containerd.sandbox':
-      case 'containerd.sandbox-failed':
-        if (!this.isPod(data.pod, '') && data.podUid !== this.podUid) return;
-        if (data.type === 'containerd.sandbox' && data.change === 'created') this.hasSandbox = true;
-        this.addOnce(event);
-        return;
-      case 'calico.address':
-        if (this.isPod(data.pod, '')) this.addOnce(event);
-        return;
-      case 'containerd.pull-started':
-      case 'containerd.pulled':
-      case 'containerd.pull-failed':
-        if (event.machine === this.node && this.hasSandbox && this.once(`${data.type} ${data.image}`)) this.plain(event);
-        return;
-      case 'kube-proxy.rules':
-        if (data.changes.length > 0 && this.seenKeys.has('endpoints seen') && this.once('rules')) this.plain(event);
-        else if (data.changes.length > 0 && (this.podReady || this.pod === '') && this.once('rules')) this.plain(event);
-        return;
-      default:
-        return;
-    }
-  }
-
-  private addOnce(event: TraceEvent): void {
-    const told = describeEvent(event);
-    if (
-      told !== undefined &&
-      this.once(`${told.sentence.key} ${String(told.sentence.params['container'] ?? '')} ${String(told.sentence.params['probe'] ?? '')}`)
-    )
-      this.push(event, told.stage, told.sentence);
-  }
-
-  private otherPod(event: TraceEvent, pod: string, node: string): void {
-    if (!this.once(`other ${pod}`)) return;
-    this.otherPods++;
-    if (this.otherPods <= maxOtherPods) this.push(event, 'bind', sentence('flow.other-pod', { pod, node }));
-  }
-
-  /** Ends the flow once the requested state is stored. */
-  changed(event: TraceEvent, change: ObjectChange): void {
-    if (this.finished || this.leadKey === '') return;
-    if (change.key === this.leadKey && change.after === null && this.deleting) {
-      this.finish(event, sentence('done.deleted', objectOfKey(change.key)));
-      return;
-    }
-    if (change.after === null) return;
-    if (change.key === this.leadKey) this.judgeWorkload(event, change.key, change.after);
-    if (
-      change.parts.resource === 'pods' &&
-      `${change.parts.namespace}/${change.parts.name}` === this.pod &&
-      workloads.has(parseKey(this.leadKey, null)?.resource ?? '') === false
-    ) {
-      const pod = change.after as StoredPod;
-      const ready = pod.status?.conditions?.some((condition) => condition.type === 'Ready' && condition.status === 'True') === true;
-      if (ready && !this.deleting) this.finish(event, sentence('done.pod', { pod: this.pod, node: pod.spec?.nodeName ?? '' }));
-    }
-  }
-
-  private judgeWorkload(event: TraceEvent, key: string, object: Stored): void {
-    if (this.deleting || !this.seenKeys.has('responded')) return;
-    const { kind, name, resource } = objectOfKey(key);
-    if (!workloads.has(resource)) return;
-    const { spec, status } = object as {
-      readonly spec?: { readonly replicas?: number };
-      readonly status?: {
-        readonly readyReplicas?: number;
-        readonly updatedReplicas?: number;
-        readonly replicas?: number;
-        readonly numberReady?: number;
-        readonly desiredNumberScheduled?: number;
-        readonly observedGeneration?: number;
-      };
-    };
-    const generation = (object.metadata as { readonly generation?: number } | undefined)?.generation ?? 0;
-    if ((status?.observedGeneration ?? 0) < generation) return;
-    if (resource === 'daemonsets') {
-      const ready = status?.numberReady ?? 0;
-      if (ready > 0 && ready === status?.desiredNumberScheduled) this.finish(event, sentence('done.workload', { kind, name, ready }));
-      return;
-    }
-    const want = spec?.replicas ?? 1;
-    const updated = resource === 'deployments' || resource === 'statefulsets' ? (status?.updatedReplicas ?? 0) : want;
-    if ((status?.readyReplicas ?? 0) === want && updated === want && (status?.replicas ?? 0) === want)
-      this.finish(event, sentence('done.workload', { kind, name, ready: want }));
+  private onCommandDone(event: TraceEvent, exitCode: number): void {
+    for (const held of this.read?.events ?? []) this.list.add(held);
+    this.read = undefined;
+    if (exitCode !== 0 && !this.done) this.finish(event, sentence('done.failed', { code: exitCode }));
   }
 
   private finish(event: TraceEvent, text: Sentence): void {
-    this.finished = true;
     this.finishedMs = event.atMs;
-    const more = this.otherPods - maxOtherPods;
-    if (more > 0) this.push(event, 'status', sentence('flow.more-pods', { count: more }));
-    this.push(event, 'done', text);
-  }
-
-  get done(): boolean {
-    return this.finished;
+    const count = this.pod.omittedPods;
+    if (count > 0) this.list.addAs(event, 'status', sentence('flow.more-pods', { count }));
+    this.list.addAs(event, 'done', text);
   }
 }

@@ -1,12 +1,13 @@
 // The scene of one run. It receives every trace event and maintains the records, moments, flows and stories.
 import type { EventId } from '../kernel/host.ts';
 import type { MessageEvent, TraceEvent } from '../kernel/world.ts';
+import type { Hop } from './flow/hop-list.ts';
 import { FoldContext } from './fold.ts';
 import { foldCloud } from './folds/cloud.ts';
 import { StoreFold } from './folds/etcd.ts';
 import { foldKernel, newProcess, WireFold } from './folds/kernel.ts';
 import { foldApiserver, foldContainerd, foldEtcd, foldKubelet, foldLease, foldTraffic } from './folds/processes.ts';
-import { Flow, type Hop } from './flow.ts';
+import { Flow } from './flow.ts';
 import { KeyStore } from './key-store.ts';
 import { Moments, type Moment } from './moments.ts';
 import type { MachineRecord } from './records.ts';

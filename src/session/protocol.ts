@@ -6,7 +6,7 @@ import type { SceneDiff, SceneRecord } from '../scene/records.ts';
 import type { Story } from '../scene/story/story.ts';
 import type { Moment } from '../scene/moments.ts';
 
-export type { Hop } from '../scene/flow.ts';
+export type { Hop } from '../scene/flow/hop-list.ts';
 export type { Sentence } from '../scene/sentences.ts';
 export type { WhyStep } from '../scene/why.ts';
 export type { Moment };

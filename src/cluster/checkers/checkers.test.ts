@@ -1,8 +1,5 @@
 // Every checker can fail: each is fed a hand-made history that breaks its rule, and the nearest one that does not.
 import { describe, expect, it } from 'vitest';
-import type { EventId, TraceData } from '../../kernel/host.ts';
-import type { World } from '../../kernel/world.ts';
-import type { LogView } from '../../programs/etcd/views.ts';
 import type { Checker } from './checker.ts';
 import {
   allCheckers,
@@ -17,183 +14,37 @@ import { answersAreCommitted, operationsAreLinearizable, watchersMissNothing } f
 import { deposedLeadersStop, leaseHasOneHolder } from './leases.ts';
 import { podOnOneNode } from './pods.ts';
 import { oneLeaderPerTerm, RaftLogs, Votes } from './raft-log.ts';
-
-interface Planted {
-  readonly atMs?: number;
-  readonly machine?: string;
-  readonly process?: string;
-  readonly cause?: number;
-  readonly data: { readonly type: string } & Readonly<Record<string, unknown>>;
-}
-
-/** The violations that the checker reports for these events. */
-function judge(checker: Checker, events: readonly Planted[]): string[] {
-  const output: string[] = [];
-  let atMs = 0;
-  checker.attach?.(fakeWorld(events));
-  events.forEach(({ machine = 'm1-k8s', process = 'main', cause = 0, data, atMs: given }, at) => {
-    atMs = given ?? atMs + 1;
-    expect(checker.sees === undefined || checker.sees.includes(data.type), `${checker.name} does not ask for ${data.type}`).toBe(true);
-    const text = checker.see({ id: (at + 1) as EventId, atMs, machine, process, cause: cause as EventId, data: data as TraceData });
-    if (text !== undefined) output.push(text);
-  });
-  const end = checker.finish?.();
-  if (end !== undefined) output.push(end);
-  return output;
-}
-
-const leads = (member: string, term: number): Planted => ({ data: { type: 'etcd.role', member, role: 'leader', term, leader: member } });
-const applies = (member: string, revision: number, value: unknown, key = '/registry/pods/default/a'): Planted => ({
-  data: { type: 'etcd.revision', member, revision, index: revision, changes: [{ key, value, prev: null }] },
-});
-const restarts = (member: string, revision: number): Planted => ({
-  data: { type: 'etcd.started', member, id: '1', members: [], recovered: true, lastIndex: 0, revision },
-});
-const sends = (key: string, revision: number): Planted => ({
-  process: 'kube-apiserver',
-  data: { type: 'apiserver.watch-sent', key, change: 'MODIFIED', revision, watchers: 1 },
-});
-const runs = (machine: string, pid: number, podUid = 'u'): Planted => ({
-  machine,
-  data: { type: 'containerd.container-started', id: `c${pid}`, sandbox: 's', podUid, name: 'web', pid, program: 'nginx' },
-});
-const ends = (machine: string, pid: number): Planted => ({ machine, data: { type: 'process.exited', pid, name: 'nginx', code: 0 } });
-const starts = (machine: string, program: string): Planted => ({
-  machine,
-  data: { type: 'process.started', pid: 1, name: program, program, parentPid: 0, namespace: 'host' },
-});
-const exits = (name: string, error?: string): Planted => ({
-  data: { type: 'process.exited', pid: 1, name, code: 1, ...(error === undefined ? {} : { error }) },
-});
-const dials = (from: string, to: string, family: string): Planted => ({
-  data: {
-    type: 'net.opened',
-    connection: 1,
-    from: { machine: 'm1-k8s', process: from },
-    to: { machine: 'm2-k8s', process: to },
-    remote: '192.168.1.12:1',
-    family,
-  },
-});
-/**
- * A log as those who check logs ask for it, for each event that has one: `term` is the member's, entries are `term content`, from index 1
- * on.
- */
-let logs: { readonly term: number; readonly vote?: string; readonly commit: number; readonly entries: readonly string[] }[] = [];
-function fakeWorld(events: readonly Planted[]): World {
-  logs = events.flatMap(({ data }) => (data['log'] === undefined ? [] : [data['log'] as (typeof logs)[number]]));
-  let at = 0;
-  const view = (): LogView => {
-    const { term, vote = '', commit, entries } = logs[at++] as (typeof logs)[number];
-    const all = entries.map((text, n) => ({
-      index: n + 1,
-      term: Number(text.split(' ')[0]),
-      content: text.split(' ')[1],
-      previousTerm: n === 0 ? 0 : Number((entries[n - 1] as string).split(' ')[0]),
-    }));
-    return {
-      term,
-      vote,
-      firstIndex: 1,
-      lastIndex: entries.length,
-      commit,
-      applied: commit,
-      entries: (from, to) => all.filter((each) => each.index >= from && each.index <= to),
-    };
-  };
-  return { view } as unknown as World;
-}
-const log = (term: number, commit: number, ...entries: string[]) => ({ log: { term, commit, entries } });
-const appends = (member: string, ...[term, commit, ...entries]: Parameters<typeof log>): Planted => ({
-  data: { type: 'etcd.appended', member, index: entries.length, from: 'm1', entries: entries.length, ...log(term, commit, ...entries) },
-});
-const commits = (member: string, index: number, entryTerm: number, ...[term, commit, ...entries]: Parameters<typeof log>): Planted => ({
-  data: { type: 'etcd.committed', member, index, term: entryTerm, ...log(term, commit, ...entries) },
-});
-const elected = (member: string, ...[term, commit, ...entries]: Parameters<typeof log>): Planted => ({
-  data: { type: 'etcd.role', member, role: 'leader', term, leader: member, ...log(term, commit, ...entries) },
-});
-const votes = (from: string, to: string, term: number): Planted => ({
-  data: {
-    type: 'net.message',
-    family: 'raft',
-    note: 'vote: yes',
-    from: { machine: from, process: 'etcd' },
-    to: { machine: to, process: 'etcd' },
-    body: { kind: 'messages', messages: [{ type: 'MsgVoteResp', from, to, term, reject: false }] },
-  },
-});
-
-const remembers = (id: string, term: number, vote: string): Planted => ({
-  data: {
-    type: 'etcd.started',
-    member: id,
-    id,
-    members: [],
-    recovered: true,
-    lastIndex: 0,
-    revision: 0,
-    log: { term, vote, commit: 0, entries: [] },
-  },
-});
-
-const at = (atMs: number, planted: Planted): Planted => ({ ...planted, atMs });
-const lease = (holderIdentity: string): unknown => ({ spec: { holderIdentity, leaseDurationSeconds: 15 } });
-const leaseKey = '/registry/leases/kube-system/kube-scheduler';
-const holds = (machine: string): Planted => ({
-  machine,
-  process: 'kube-scheduler',
-  data: { type: 'lease.acquired', lease: 'kube-system/kube-scheduler', identity: machine, transitions: 0 },
-});
-const loses = (machine: string): Planted => ({
-  machine,
-  process: 'kube-scheduler',
-  data: { type: 'lease.lost', lease: 'kube-system/kube-scheduler', identity: machine, message: '' },
-});
-const freezes = (machine: string, type: 'process.frozen' | 'process.thawed'): Planted => ({
-  machine,
-  data: { type, pid: 1, name: 'kube-scheduler' },
-});
-/** A write as it comes from a scheduler: sent, received, answered. `first` is the number of its first event. */
-const writes = (machine: string, first: number, atMs: number): Planted[] => [
-  at(atMs, {
-    data: {
-      type: 'net.message',
-      family: 'client',
-      note: '',
-      from: { machine, process: 'kube-scheduler' },
-      to: { machine: 'm1-k8s', process: 'kube-apiserver' },
-      body: { kind: 'request' },
-    },
-  }),
-  at(atMs, {
-    cause: first,
-    data: {
-      type: 'apiserver.received',
-      verb: 'create',
-      method: 'POST',
-      path: '',
-      resource: 'pods/binding',
-      namespace: '',
-      name: '',
-      userAgent: '',
-    },
-  }),
-  at(atMs, { data: { type: 'apiserver.responded', code: 201, request: first + 1 } }),
-];
-
-const called = (id: number, call: unknown): Planted => ({ data: { type: 'checker.called', id, key: 'a', call } });
-const answered = (id: number, answer: unknown, more: object = {}): Planted => ({
-  data: { type: 'checker.answered', id, key: 'a', answer, ...more },
-});
-const register = (revision: number, value: string | null, name = 'register-a'): Planted =>
-  applies('m1', revision, value === null ? null : { data: { value } }, `/registry/configmaps/default/${name}`);
-const watched = (what: string, revision: number, name = ''): Planted => ({
-  data: { type: 'checker.watched', watcher: 'w', what, revision, name },
-});
-const sandbox = (uid: string, pod: string): Planted => ({
-  data: { type: 'containerd.sandbox', change: 'created', id: 's', pod, podUid: uid, namespace: '', ip: '', pid: 1 },
-});
+import {
+  type Planted,
+  leads,
+  applies,
+  restarts,
+  sends,
+  runs,
+  ends,
+  starts,
+  exits,
+  dials,
+  log,
+  appends,
+  commits,
+  elected,
+  votes,
+  remembers,
+  at,
+  lease,
+  leaseKey,
+  holds,
+  loses,
+  freezes,
+  writes,
+  called,
+  answered,
+  register,
+  watched,
+  sandbox,
+} from './testing/planted-events.ts';
+import { judge } from './testing/run-checker.ts';
 
 interface Case {
   readonly make: () => Checker;

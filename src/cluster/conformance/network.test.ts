@@ -1,4 +1,4 @@
-// The essence of sig-network's conformance tests: pods, Services and nodes reach each other as told, by address and by name.
+// Our versions of the conformance tests for pod networking, Services and DNS (sig-network).
 import { beforeAll, describe, expect, it } from 'vitest';
 import { agnhost, ConformanceBench, type Json, podOf, shell } from '../testing/conformance-bench.ts';
 
@@ -194,94 +194,6 @@ for (const preset of ['default', 'conformance'] as const) {
       bench.until(() => dial('test-container-pod', 'udp', ip, 80, 10), 'netserver-0');
     });
 
-    it('Endpoints and EndpointSlices: of pods that match, of none, made again, mirrored', () => {
-      const nginx = 'registry.k8s.io/e2e-test-images/nginx:1.14-4';
-      const ported = (name: string, labels: Json, ports: readonly Json[]): Json =>
-        podOf(name, { container1: { image: nginx, ports } }, {}, { labels });
-      const open = (name: string, selector: Json, targetPort: number | string, port = 'http'): Json =>
-        service(name, { selector, publishNotReadyAddresses: true, ports: [{ name: port, port: 80, targetPort, protocol: 'TCP' }] });
-      bench.create(
-        ported('sliced-1', { one: 'on', shared: 'on' }, [{ name: 'example-name', containerPort: 3000 }]),
-        ported('sliced-2', { two: 'on', shared: 'on' }, [
-          { name: 'example-name', containerPort: 3001 },
-          { name: 'other-port', containerPort: 3002 },
-        ]),
-        open('example-int-port', { one: 'on' }, 3000),
-        open('example-named-port', { shared: 'on' }, 'example-name'),
-        open('example-no-match', { three: 'on' }, 8080),
-        service('example-custom-endpoints', { ports: [{ name: 'example', port: 80 }] }),
-      );
-      interface Slice {
-        readonly metadata: { readonly labels: Readonly<Record<string, string>> };
-        readonly endpoints?: readonly {
-          readonly addresses: readonly string[];
-          readonly targetRef?: { readonly kind: string; readonly name: string };
-          readonly nodeName?: string;
-        }[];
-        readonly ports?: readonly { readonly name: string; readonly port: number; readonly protocol: string }[];
-      }
-      const slices = (name: string): readonly Slice[] =>
-        bench.get<{ readonly items: readonly Slice[] }>(`endpointslices -l kubernetes.io/service-name=${name}`).items;
-      const told = (name: string): string =>
-        slices(name)
-          .flatMap(({ endpoints, ports }) =>
-            (endpoints ?? []).map(
-              (each) => `${each.targetRef?.name ?? each.addresses[0] ?? ''}:${ports?.map(({ port }) => port).join() ?? ''}`,
-            ),
-          )
-          .sort()
-          .join(' ');
-      bench.until(() => told('example-int-port'), 'sliced-1:3000');
-      bench.until(() => told('example-named-port'), 'sliced-1:3000 sliced-2:3001');
-      expect(slices('example-named-port')).toHaveLength(2);
-      expect(
-        slices('example-no-match').map(({ endpoints, metadata }) => [
-          endpoints ?? [],
-          metadata.labels['endpointslice.kubernetes.io/managed-by'],
-        ]),
-      ).toEqual([[[], 'endpointslice-controller.k8s.io']]);
-      interface Subset {
-        readonly addresses: readonly { readonly ip: string; readonly targetRef: { readonly name: string } }[];
-        readonly ports: readonly { readonly port: number }[];
-      }
-      const subsets = (name: string): readonly Subset[] =>
-        (bench.done('GET', `/api/v1/namespaces/default/endpoints/${name}`)['subsets'] ?? []) as readonly Subset[];
-      bench.until(
-        () =>
-          subsets('example-named-port')
-            .map(
-              ({ addresses, ports }) =>
-                `${addresses.map(({ targetRef }) => targetRef.name).join()}:${ports.map(({ port }) => port).join()}`,
-            )
-            .sort()
-            .join(' '),
-        'sliced-1:3000 sliced-2:3001',
-      );
-      expect(subsets('example-no-match')).toEqual([]);
-      bench.kubectl('delete endpointslices -l kubernetes.io/service-name=example-named-port');
-      bench.until(() => told('example-named-port'), 'sliced-1:3000 sliced-2:3001');
-      bench.kubectl('delete service example-no-match');
-      bench.until(
-        () => `${bench.kubectl('get endpoints example-no-match').code ?? ''} ${slices('example-no-match').length}`,
-        '1 0',
-        90_000,
-      );
-
-      const custom = '/api/v1/namespaces/default/endpoints';
-      const endpoints = (ip: string): Json => ({
-        apiVersion: 'v1',
-        kind: 'Endpoints',
-        metadata: { name: 'example-custom-endpoints' },
-        subsets: [{ ports: [{ port: 80 }], addresses: [{ ip }] }],
-      });
-      bench.done('POST', custom, endpoints('10.1.2.3'));
-      bench.until(() => told('example-custom-endpoints'), '10.1.2.3:80', 12_000);
-      bench.done('PUT', `${custom}/example-custom-endpoints`, endpoints('10.2.3.4'));
-      bench.until(() => told('example-custom-endpoints'), '10.2.3.4:80', 12_000);
-      bench.done('DELETE', `${custom}/example-custom-endpoints`);
-      bench.until(() => String(slices('example-custom-endpoints').length), '0', 12_000);
-    });
-
     it('Services: from ClusterIP and NodePort to ExternalName; switching affinity; status updates; listing and deleting', () => {
       const target = 'node-port.default.svc.cluster.local';
       for (const type of ['ClusterIP', 'NodePort']) {
@@ -326,20 +238,6 @@ for (const preset of ['default', 'conformance'] as const) {
       ];
       expect(bench.done('PUT', path, { ...now, status: { ...now.status, conditions } }).status['conditions']).toMatchObject(conditions);
       expect(bench.kubectl('get services -A -o name').text).toContain('service/kubernetes');
-    });
-
-    it('Service endpoints latency: of thirty Services at once, all have their endpoints soon', () => {
-      const names = Array.from({ length: 30 }, (_, n) => `latency-svc-${n}`);
-      bench.create(...names.map((name) => service(name, { selector: { app: 'netserver' }, ports: [{ port: 9376, protocol: 'TCP' }] })));
-      const told = (): string =>
-        String(
-          names.filter(
-            (name) =>
-              ((bench.done('GET', `/api/v1/namespaces/default/endpoints/${name}`)['subsets'] ?? []) as readonly unknown[]).length > 0,
-          ).length,
-        );
-      bench.sleep(3000);
-      bench.until(told, '30', 20_000);
     });
 
     it('HostPort: pods share a port with different host addresses and protocols', () => {

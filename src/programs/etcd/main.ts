@@ -1,5 +1,6 @@
 // etcd: a key-value store replicated with Raft.
-import type { Host, Listener, Program } from '../../kernel/host.ts';
+import type { Host, Program } from '../../kernel/host.ts';
+import type { Listener } from '../../kernel/network-api.ts';
 import { NetworkError } from '../../kernel/network/network-error.ts';
 import type { Task } from '../../kernel/task.ts';
 import { type Handler, serveHttp } from '../../wire/http-server.ts';
@@ -10,6 +11,7 @@ import { type EtcdConfig, parseConfig, type TlsFiles } from './config.ts';
 import { checkInitialCorruption } from './corruption-check.ts';
 import { Fatal } from './fatal.ts';
 import { handleHealth } from './health.ts';
+import { transferBeforeStop } from './leader-transfer.ts';
 import { handleRpc } from './rpc.ts';
 import { EtcdServer } from './server.ts';
 import { keysView, logView, raftView, stateView } from './views.ts';
@@ -78,7 +80,7 @@ export const createEtcd = (prepare: (server: EtcdServer) => void = () => undefin
     const { index } = yield* host.tasks.race(terminated.wait(), server.ended.wait());
     if (index === 1) return 0;
     host.output.write('{"level":"info","msg":"received signal; shutting down","signal":"terminated"}\n');
-    yield* server.stop();
+    yield* transferBeforeStop(server);
     for (const listener of [...clientListeners, ...peerListeners, ...metricsListeners]) listener.close();
     return 0;
   },

@@ -4,6 +4,7 @@ import type { CompactionRequest, DeleteRangeRequest, PutRequest, RangeRequest, R
 import type { HttpRequest, HttpResponse } from '../../wire/http.ts';
 import type { HttpStream } from '../../wire/http-client.ts';
 import type { StreamReply } from '../../wire/http-server.ts';
+import { moveLeader } from './leader-transfer.ts';
 import { addMember, promoteMember, removeMember, updateMember } from './member-change.ts';
 import { backendBytes } from './mvcc/store.ts';
 import { errors, EtcdError } from './errors.ts';
@@ -180,7 +181,7 @@ function* maintenance(server: EtcdServer, method: string, body: unknown): Task<u
       };
     }
     case 'Maintenance/MoveLeader':
-      yield* server.moveLeader((body as { readonly targetId: string }).targetId);
+      yield* moveLeader(server, (body as { readonly targetId: string }).targetId);
       return { header: server.header() };
     case 'Maintenance/Defragment':
       yield* server.defragment();

@@ -109,7 +109,7 @@ export class EtcdServer implements StateMachine, StateListener {
       tracedIndex: start.tracedIndex,
     });
     const prefix = host.random.hex(8);
-    const pump = (): void => this.guard(() => this.driver.pump());
+    const pump = (): void => this.pump();
     this.reads = new LinearReads(host, {
       requestTimeoutMs,
       prefix,
@@ -169,6 +169,11 @@ export class EtcdServer implements StateMachine, StateListener {
         }),
       );
     if (config.corruptCheckMs > 0) host.tasks.spawn('corruption check', checkCorruption(this, config.corruptCheckMs));
+  }
+
+  /** Processes the output that Raft has ready. Call it after giving `node` an input. */
+  pump(): void {
+    this.guard(() => this.driver.pump());
   }
 
   /** A broken invariant of Raft is a bug in Terrarium: it stops the run. */
@@ -390,33 +395,5 @@ export class EtcdServer implements StateMachine, StateListener {
       term,
       leader: this.nameOf(state.leader),
     });
-  }
-
-  *moveLeader(target: string): Task<void> {
-    const { host, node } = this;
-    const deadlineMs = host.clock.nowMs() + this.config.electionMs;
-    if (!this.isLeader) throw new EtcdError(errors.notLeader);
-    const member = this.membership.get(target);
-    if (member === undefined || member.isLearner) throw new EtcdError(errors.badTransferee);
-    host.trace.emit<EtcdEvent>({ type: 'etcd.transferring', member: this.config.name, from: this.config.name, to: this.nameOf(target) });
-    node.transferLeadership(target);
-    this.guard(() => this.driver.pump());
-    while (node.leader !== target) {
-      if (host.clock.nowMs() >= deadlineMs) throw new EtcdError(errors.timeoutTransfer);
-      yield* host.clock.sleep(this.config.heartbeatMs / 2);
-    }
-  }
-
-  /** Transfers leadership before stopping, to avoid an election timeout. */
-  *stop(): Task<void> {
-    if (!this.isLeader) return;
-    const others = this.membership.voters().filter((each) => each.id !== this.id && this.peers.isActive(each.id));
-    const best = others.sort((a, b) => (this.node.matchOf(b.id) ?? 0) - (this.node.matchOf(a.id) ?? 0))[0];
-    if (best === undefined) return;
-    try {
-      yield* this.moveLeader(best.id);
-    } catch (error) {
-      if (!(error instanceof EtcdError)) throw error;
-    }
   }
 }

@@ -6,11 +6,11 @@ import { wholeValue } from '../../api/meta/quantity.ts';
 import type { ContainerConfig, PodSandboxConfig } from '../../wire/cri.ts';
 import { hashContainer } from './actions.ts';
 import { ConfigError, computeEnv, expand } from './env.ts';
+import { hostnameOf } from './hosts-file.ts';
 import type { Kubelet } from './kubelet.ts';
 import { runtimeResources } from './resize.ts';
 import { containerHashLabel, podNameLabel, podNamespaceLabel, podUidLabel } from './pod-runtime.ts';
 import type { PodOwner } from './pod-containers.ts';
-import { hostnameOf } from './volumes.ts';
 
 export function makeSandboxConfig(kubelet: Kubelet, pod: Pod, attempt: number): PodSandboxConfig {
   const namespace = pod.metadata.namespace ?? 'default';

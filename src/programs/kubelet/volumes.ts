@@ -1,51 +1,25 @@
 // A pod's volumes as folders on the machine's disk, and each container's mounts.
-import { memoize } from '../../api/meta/memoize.ts';
-import type {
-  Container,
-  DownwardAPIVolumeFile,
-  KeyToPath,
-  Pod,
-  Volume,
-  PersistentVolume,
-  PersistentVolumeClaim,
-} from '../../api/generated/core-v1.ts';
+import type { Container, Pod, Volume, PersistentVolume, PersistentVolumeClaim } from '../../api/generated/core-v1.ts';
 import { definedFields } from '../../api/meta/defined-fields.ts';
 import { wholeValue } from '../../api/meta/quantity.ts';
 import type { PrivilegedHost } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
-import { parseTime } from '../../api/meta/time.ts';
 import { ApiError } from '../../client/api-error.ts';
 import type { ResourceRef } from '../../client/contract.ts';
 import { NetworkError } from '../../kernel/network/network-error.ts';
 import type { ContainerConfig, Mount } from '../../wire/cri.ts';
-import { ConfigError, expand, podField, resourceField } from './env.ts';
+import { ConfigError, expand } from './env.ts';
 import type { KubeletEvent } from './events.ts';
+import { hostsFileOf } from './hosts-file.ts';
 import type { Kubelet } from './kubelet.ts';
 import { referencesOf } from './object-cache.ts';
-import { podKey, type VolumeSource } from './types.ts';
+import { MountError, ProjectedFiles } from './projected-files.ts';
+import { podKey } from './types.ts';
 import { uniqueVolumeName } from '../../api/storage/csi-names.ts';
 import { waitForAttach } from './attached-volumes.ts';
 
-const serviceAccountsRef: ResourceRef = { group: '', version: 'v1', resource: 'serviceaccounts' };
 const claimsRef: ResourceRef = { group: '', version: 'v1', resource: 'persistentvolumeclaims' };
 const persistentRef: ResourceRef = { group: '', version: 'v1', resource: 'persistentvolumes' };
-
-class MountError extends Error {}
-
-interface TokenReply {
-  readonly status?: { readonly token?: string; readonly expirationTimestamp?: string };
-}
-
-/** By path in the volume; without a mode of its own a file has the volume's. */
-type CollectedFiles = Map<string, { readonly text: string; readonly mode: number | undefined; readonly uid?: number }>;
-
-/** The uid that all containers declare, if they agree. Token files then belong to it (util.FsUserFrom). */
-function commonUser({ spec }: Pod): number | undefined {
-  const [first, ...others] = [...(spec.initContainers ?? []), ...spec.containers].map(
-    (container) => container.securityContext?.runAsUser ?? spec.securityContext?.runAsUser,
-  );
-  return others.every((each) => each === first) ? first : undefined;
-}
 
 export const podFolder = (uid: string): string => `/var/lib/kubelet/pods/${uid}`;
 
@@ -54,14 +28,12 @@ export class PodVolumes {
   isMounted = false;
   /** Unique names of the attachable volumes that the pod has mounted or is about to mount. */
   inUse: readonly string[] = [];
-  /** When a service account token has to be asked for again. */
-  refreshAtMs = Infinity;
   readonly #kubelet: Kubelet;
   readonly #host: PrivilegedHost;
   readonly #uid: string;
   readonly #folders = new Map<string, string>();
   readonly #files = new Set<string>();
-  readonly #tokens = new Map<string, { readonly token: string; readonly refreshAtMs: number }>();
+  readonly #projected: ProjectedFiles;
   #failures = 0;
   #isAcquired = false;
 
@@ -69,6 +41,12 @@ export class PodVolumes {
     this.#kubelet = kubelet;
     this.#host = kubelet.host;
     this.#uid = uid;
+    this.#projected = new ProjectedFiles(kubelet);
+  }
+
+  /** When the volumes must be mounted again to renew a service account token. */
+  get refreshAtMs(): number {
+    return this.#projected.refreshAtMs;
   }
 
   /** Starts watching the pod's ConfigMaps and Secrets. */
@@ -78,14 +56,14 @@ export class PodVolumes {
     this.#kubelet.objects.acquire(this.#uid, pod.metadata.namespace ?? 'default', referencesOf(pod));
   }
 
-  /** Mounts everything (again: contents may have changed). Returns how long to wait when something failed; undefined when all is well. */
+  /** Mounts all volumes, or refreshes their contents. Returns the backoff in milliseconds after a failure, else undefined. */
   *mount(pod: Pod): Task<number | undefined> {
     this.acquire(pod);
     try {
       const { objects } = this.#kubelet;
       if (objects !== undefined && !(yield* objects.waitFor(this.#uid, 60_000)))
         throw new MountError('failed to sync configmap cache: timed out waiting for the condition');
-      this.refreshAtMs = Infinity;
+      this.#projected.refreshAtMs = Infinity;
       for (const volume of pod.spec.volumes ?? []) {
         try {
           this.#folders.set(volume.name, yield* this.#mountOne(pod, volume));
@@ -184,22 +162,7 @@ export class PodVolumes {
 
   #writeHosts(pod: Pod, podIP: string): string {
     const path = `${podFolder(this.#uid)}/etc-hosts`;
-    let text: string;
-    if (pod.spec.hostNetwork === true) text = hostNetworkHosts(this.#host.disk.readText('/etc/hosts') ?? '127.0.0.1\tlocalhost\n');
-    else {
-      text =
-        '# Kubernetes-managed hosts file.\n127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n' +
-        'fe00::0\tip6-localnet\nfe00::0\tip6-mcastprefix\nfe00::1\tip6-allnodes\nfe00::2\tip6-allrouters\n';
-      const { name } = hostnameOf(pod, this.#kubelet.config.clusterDomain);
-      const domain =
-        pod.spec.subdomain === undefined
-          ? ''
-          : `\t${name}.${pod.spec.subdomain}.${pod.metadata.namespace ?? 'default'}.svc.${this.#kubelet.config.clusterDomain}`;
-      if (podIP !== '') text += `${podIP}${domain}\t${name}\n`;
-    }
-    if ((pod.spec.hostAliases ?? []).length > 0) text += '\n# Entries added by HostAliases.\n';
-    for (const alias of pod.spec.hostAliases ?? []) text += `${alias.ip}\t${(alias.hostnames ?? []).join('\t')}\n`;
-    this.#write(path, text);
+    this.#write(path, hostsFileOf(this.#kubelet, pod, podIP));
     return path;
   }
 
@@ -224,33 +187,28 @@ export class PodVolumes {
     if (volume.image !== undefined) return '';
     if (volume.persistentVolumeClaim !== undefined) return yield* this.#mountClaim(pod, volume.persistentVolumeClaim.claimName);
     if (volume.ephemeral !== undefined) return yield* this.#mountClaim(pod, `${pod.metadata.name}-${volume.name}`);
-    if (
-      volume.configMap !== undefined ||
-      volume.secret !== undefined ||
-      volume.downwardAPI !== undefined ||
-      volume.projected !== undefined
-    ) {
-      let type = 'projected';
-      if (volume.configMap !== undefined) type = 'configmap';
-      else if (volume.secret !== undefined) type = 'secret';
-      else if (volume.downwardAPI !== undefined) type = 'downward-api';
-      const path = folder(type);
-      const files: CollectedFiles = new Map();
-      for (const source of volume.projected?.sources ?? [volume as VolumeSource]) yield* this.#collect(pod, source, files);
-      const defaultMode = (volume.projected ?? volume.configMap ?? volume.secret ?? volume.downwardAPI)?.defaultMode ?? 0o644;
-      for (const [name, { text, mode, uid }] of files) {
-        this.#write(`${path}/${name}`, text);
-        this.#mark(pod, `${path}/${name}`, mode ?? defaultMode, uid);
-      }
-      for (const old of this.#files) {
-        if (!old.startsWith(`${path}/`) || files.has(old.slice(path.length + 1))) continue;
-        this.#host.disk.remove(old);
-        this.#files.delete(old);
-      }
-      return path;
-    }
+    if (volume.configMap !== undefined) return yield* this.#writeFiles(pod, volume, folder('configmap'));
+    if (volume.secret !== undefined) return yield* this.#writeFiles(pod, volume, folder('secret'));
+    if (volume.downwardAPI !== undefined) return yield* this.#writeFiles(pod, volume, folder('downward-api'));
+    if (volume.projected !== undefined) return yield* this.#writeFiles(pod, volume, folder('projected'));
     if (volume.emptyDir !== undefined) return this.#makeEmptyFolder(pod, folder('empty-dir'), volume.emptyDir);
     throw new MountError(`no volume plugin matched name: ${Object.keys(volume).find((key) => key !== 'name') ?? ''}`);
+  }
+
+  /** Writes the volume's files into `path`, and removes those whose key is gone. */
+  *#writeFiles(pod: Pod, volume: Volume, path: string): Task<string> {
+    const files = yield* this.#projected.filesOf(pod, volume);
+    const defaultMode = (volume.projected ?? volume.configMap ?? volume.secret ?? volume.downwardAPI)?.defaultMode ?? 0o644;
+    for (const [name, { text, mode, uid }] of files) {
+      this.#write(`${path}/${name}`, text);
+      this.#setOwnership(pod, `${path}/${name}`, mode ?? defaultMode, uid);
+    }
+    for (const old of this.#files) {
+      if (!old.startsWith(`${path}/`) || files.has(old.slice(path.length + 1))) continue;
+      this.#host.disk.remove(old);
+      this.#files.delete(old);
+    }
+    return path;
   }
 
   /** Creates a world-writable folder whose files belong to the pod's fsGroup. */
@@ -273,112 +231,13 @@ export class PodVolumes {
     return Math.min(...sizes);
   }
 
-  /**
-   * Files that the kubelet writes are root's, and readable for the pod's group where it has one (volume.SetVolumeOwnership). Such volumes
-   * are tmpfs unless made of ConfigMaps.
-   */
-  #mark(pod: Pod, path: string, mode: number, uid: number | undefined): void {
+  /** Makes a file readable for the pod's fsGroup, if it has one (volume.SetVolumeOwnership). */
+  #setOwnership(pod: Pod, path: string, mode: number, uid: number | undefined): void {
     const gid = pod.spec.securityContext?.fsGroup;
-    this.#host.disk.setAttributes(path, { ...(gid === undefined ? { mode } : { mode: mode | 0o440, gid }), ...definedFields({ uid }) });
+    this.#host.disk.setAttributes(path, definedFields({ mode: gid === undefined ? mode : mode | 0o440, gid, uid }));
   }
 
-  *#collect(pod: Pod, source: VolumeSource, files: CollectedFiles): Task<void> {
-    const namespace = pod.metadata.namespace ?? 'default';
-    if (source.configMap !== undefined) this.#collectData('configmap', namespace, source.configMap.name ?? '', source.configMap, files);
-    if (source.secret !== undefined)
-      this.#collectData('secret', namespace, source.secret.secretName ?? source.secret.name ?? '', source.secret, files);
-    if (source.downwardAPI !== undefined)
-      for (const item of source.downwardAPI.items ?? []) files.set(item.path, { text: this.#downward(pod, item), mode: item.mode });
-    if (source.serviceAccountToken !== undefined) {
-      const uid = commonUser(pod);
-      const isPrivate = uid !== undefined || pod.spec.securityContext?.fsGroup !== undefined;
-      files.set(source.serviceAccountToken.path, {
-        text: yield* this.#token(pod, source.serviceAccountToken),
-        mode: isPrivate ? 0o600 : undefined,
-        ...(uid === undefined ? {} : { uid }),
-      });
-    }
-  }
-
-  #collectData(
-    kind: 'configmap' | 'secret',
-    namespace: string,
-    name: string,
-    source: { readonly optional?: boolean; readonly items?: readonly KeyToPath[] },
-    files: CollectedFiles,
-  ): void {
-    const data = this.#kubelet.objects?.data(kind, namespace, name);
-    if (data === undefined) {
-      if (source.optional === true) return;
-      throw new MountError(`${kind} "${name}" not found`);
-    }
-    if (source.items === undefined) {
-      for (const [key, text] of Object.entries(data)) files.set(key, { text, mode: undefined });
-      return;
-    }
-    for (const item of source.items) {
-      const value = data[item.key];
-      if (value === undefined && source.optional !== true)
-        throw new MountError(`references non-existent ${kind === 'secret' ? 'secret' : 'config'} key: ${item.key}`);
-      if (value !== undefined) files.set(item.path, { text: value, mode: item.mode });
-    }
-  }
-
-  #downward(pod: Pod, item: DownwardAPIVolumeFile): string {
-    const node = this.#kubelet.addresses;
-    if (item.fieldRef !== undefined)
-      return podField(pod, item.fieldRef.fieldPath, { podIP: '', hostIP: node[0] ?? '', nodeName: this.#kubelet.config.nodeName });
-    const first = pod.spec.containers[0];
-    if (item.resourceFieldRef === undefined || first === undefined) return '';
-    return resourceField(pod, first, item.resourceFieldRef, this.#kubelet.allocatable());
-  }
-
-  /** A token bound to this pod, asked for again when a fifth of its life is left. */
-  *#token(pod: Pod, source: NonNullable<VolumeSource['serviceAccountToken']>): Task<string> {
-    const { client } = this.#kubelet;
-    if (client === undefined) throw new MountError('failed to fetch token: cannot use TokenManager when kubelet is in standalone mode');
-    const nowMs = this.#host.clock.wallMs();
-    const key = source.audience ?? '';
-    const known = this.#tokens.get(key);
-    if (known !== undefined && known.refreshAtMs > nowMs) {
-      this.refreshAtMs = Math.min(this.refreshAtMs, known.refreshAtMs - nowMs + this.#host.clock.nowMs());
-      return known.token;
-    }
-    const account = pod.spec.serviceAccountName ?? 'default';
-    const expirationSeconds = source.expirationSeconds ?? 3600;
-    const body = {
-      apiVersion: 'authentication.k8s.io/v1',
-      kind: 'TokenRequest',
-      metadata: {},
-      spec: {
-        audiences: source.audience === undefined ? [] : [source.audience],
-        expirationSeconds,
-        boundObjectRef: { kind: 'Pod', apiVersion: 'v1', name: pod.metadata.name, uid: pod.metadata.uid },
-      },
-    };
-    let reply: TokenReply;
-    try {
-      reply = yield* client.subresource<TokenReply>(
-        'POST',
-        serviceAccountsRef,
-        pod.metadata.namespace ?? 'default',
-        account,
-        'token',
-        body,
-      );
-    } catch (error) {
-      if (error instanceof ApiError || error instanceof NetworkError) throw new MountError(`failed to fetch token: ${error.message}`);
-      throw error;
-    }
-    const token = reply.status?.token ?? '';
-    const expiresMs = parseTime(reply.status?.expirationTimestamp) ?? nowMs + expirationSeconds * 1000;
-    const refreshAtMs = nowMs + (expiresMs - nowMs) * 0.8;
-    this.#tokens.set(key, { token, refreshAtMs });
-    this.refreshAtMs = Math.min(this.refreshAtMs, refreshAtMs - nowMs + this.#host.clock.nowMs());
-    return token;
-  }
-
-  /** A bound claim whose volume is a path of this node. */
+  /** Mounts the volume of a bound claim: a CSI disk, a hostPath or a local volume. */
   *#mountClaim(pod: Pod, claimName: string): Task<string> {
     const { client } = this.#kubelet;
     if (client === undefined) throw new MountError('persistent volume claims need an API server');
@@ -426,13 +285,3 @@ function expandSubPath(text: string, env: ReadonlyMap<string, string>): string {
 }
 
 export const terminationLog = (uid: string, container: string): string => `${podFolder(uid)}/containers/${container}/termination-log`;
-
-export function hostnameOf(pod: Pod, clusterDomain: string): { readonly name: string; readonly fqdn: string } {
-  const name = (pod.spec.hostname ?? pod.metadata.name).slice(0, 63).replace(/[-.]+$/, '');
-  const fqdn =
-    pod.spec.subdomain === undefined ? name : `${name}.${pod.spec.subdomain}.${pod.metadata.namespace ?? 'default'}.svc.${clusterDomain}`;
-  return { name, fqdn };
-}
-
-/** A node's hosts file lists every machine, so all pods share one copy. */
-const hostNetworkHosts = memoize((hosts: string) => `# Kubernetes-managed hosts file (host network).\n${hosts}`, 8);

@@ -1,29 +1,10 @@
 // A few Raft nodes driven by the script commands of testdata/*.txt. Nothing happens by itself.
 import type { ConfChangeEntry } from '../confchange/conf-change.ts';
-import type { ConfState, Entry, HardState, MemberId, RaftMessage, Ready, Snapshot } from '../message.ts';
-import type { RaftOptions } from '../core.ts';
+import type { ConfState, Entry, MemberId, RaftMessage, Ready } from '../message.ts';
 import { RaftNode, type RecoveredState } from '../node.ts';
 import { describeConf, describeEntry, describeMessage } from './describe.ts';
 import { sizeOfEntry, byteLimits, parseChange } from './script-arguments.ts';
-
-export interface Player {
-  node: RaftNode;
-  readonly options: {
-    readonly checkQuorum: boolean;
-    readonly preVote: boolean;
-    readonly inflight: number;
-    readonly maxEntries: number;
-    readonly bytes: Pick<RaftOptions, 'maxBytesPerMessage' | 'maxInflightBytes' | 'maxUncommittedBytes'>;
-  };
-  /** Its persisted state. */
-  hardState: HardState | undefined;
-  entries: Entry[];
-  snapshot: Snapshot;
-  /** Applied so far: the state is the list of what was applied. */
-  state: string[];
-  applied: number;
-  conf: ConfState;
-}
+import { type Player } from './player.ts';
 
 const short = { follower: 'Follower', 'pre-candidate': 'PreCandidate', candidate: 'Candidate', leader: 'Leader' } as const;
 

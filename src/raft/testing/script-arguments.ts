@@ -2,7 +2,7 @@
 import { definedFields } from '../../api/meta/defined-fields.ts';
 import type { ConfChangeEntry } from '../confchange/conf-change.ts';
 import type { Entry } from '../message.ts';
-import type { Player } from './scene.ts';
+import type { Player } from './player.ts';
 
 /** A script's values weigh what their text does. */
 export function sizeOfEntry(entry: Entry): number {

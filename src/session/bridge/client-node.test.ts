@@ -1,12 +1,11 @@
 // A client that we did not write, @kubernetes/client-node, through the proxy: HTTPS with the kubeconfig that was written.
 import { request as secureRequest, type RequestOptions } from 'node:https';
-import { createServer as createTcpServer, connect, type AddressInfo, type Server, type Socket } from 'node:net';
-import { Duplex, PassThrough, Writable } from 'node:stream';
-import { connect as connectTls, type ConnectionOptions } from 'node:tls';
+import { PassThrough } from 'node:stream';
 import * as k8s from '@kubernetes/client-node';
 import { WebSocket } from 'ws';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { serveCluster, type ServedCluster } from './serve-cluster.ts';
+import { collect, Cutter, getOverTls, until } from './testing/streams.ts';
 
 let served: ServedCluster;
 let crash: unknown;
@@ -14,36 +13,6 @@ let cutter: Cutter;
 let config: k8s.KubeConfig;
 let core: k8s.CoreV1Api;
 let apps: k8s.AppsV1Api;
-
-/** Stands between client and proxy, so that connections can be cut as a network cuts them. */
-class Cutter {
-  private readonly sockets = new Set<Socket>();
-  private readonly server: Server;
-  constructor(port: number) {
-    this.server = createTcpServer((client) => {
-      const proxy = connect(port, '127.0.0.1');
-      for (const socket of [client, proxy]) {
-        this.sockets.add(socket);
-        socket.on('error', () => undefined);
-        socket.on('close', () => this.sockets.delete(socket));
-      }
-      client.on('close', () => proxy.destroy());
-      proxy.on('close', () => client.destroy());
-      client.pipe(proxy).pipe(client);
-    });
-  }
-  async listen(): Promise<number> {
-    await new Promise<void>((resolve) => this.server.listen(0, '127.0.0.1', resolve));
-    return (this.server.address() as AddressInfo).port;
-  }
-  cut(): void {
-    for (const socket of this.sockets) socket.destroy();
-  }
-  close(): void {
-    this.server.close();
-    this.cut();
-  }
-}
 
 beforeAll(async () => {
   served = await serveCluster({
@@ -76,16 +45,6 @@ afterAll(() => {
   served.close();
   expect(crash).toBeUndefined();
 });
-
-async function until(met: () => Promise<boolean> | boolean): Promise<void> {
-  while (!(await met())) await new Promise((resolve) => setTimeout(resolve, 50));
-}
-
-function collect(): { readonly stream: Writable; text(): string } {
-  const chunks: Buffer[] = [];
-  const stream = new Writable({ write: (chunk: Buffer, _encoding, done) => (chunks.push(Buffer.from(chunk)), done()) });
-  return { stream, text: () => Buffer.concat(chunks).toString() };
-}
 
 describe('@kubernetes/client-node', () => {
   it('lists, creates, replaces, refuses, deletes', async () => {
@@ -337,35 +296,6 @@ describe('@kubernetes/client-node', () => {
     await until(async () => (await phase()) === 'Succeeded');
   });
 
-  /** The response to `GET path` at a port of a pod, over TLS that begins in the client. */
-  async function getOverTls(
-    pod: { readonly namespace: string; readonly name: string },
-    port: number,
-    path: string,
-    options: ConnectionOptions & { readonly authorization?: string } = {},
-  ): Promise<{ readonly subject: string; readonly text: string }> {
-    const input = new PassThrough();
-    const output = new PassThrough();
-    await new k8s.PortForward(config).portForward(pod.namespace, pod.name, [port], output, null, input);
-    const { authorization, ...tls } = options;
-    const socket = connectTls({ socket: Duplex.from({ readable: output, writable: input }), rejectUnauthorized: false, ...tls });
-    return await new Promise((resolve, reject) => {
-      let text = '';
-      socket.on('error', reject);
-      socket.on('data', (data: Buffer) => {
-        text += data.toString();
-        const [head = '', body = ''] = text.split('\r\n\r\n');
-        if (body.length > 0 && body.length >= Number(/content-length: (\d+)/i.exec(head)?.[1])) {
-          resolve({ subject: String(socket.getPeerCertificate().subject.CN), text });
-          socket.destroy();
-        }
-      });
-      socket.write(
-        `GET ${path} HTTP/1.1\r\nHost: localhost\r\n${authorization === undefined ? '' : `Authorization: Bearer ${authorization}\r\n`}\r\n`,
-      );
-    });
-  }
-
   it('forwards a port that speaks TLS: the client speaks it with the proxy, the proxy with the pod', async () => {
     const container = (name: string, args: string[]) => ({
       name,
@@ -380,14 +310,14 @@ describe('@kubernetes/client-node', () => {
     await until(async () => (await core.readNamespacedPodStatus({ namespace: 'default', name: 'server' })).status?.phase === 'Running');
     const pod = { namespace: 'default', name: 'server' };
     const ca = Buffer.from(config.getCurrentCluster()?.caData ?? '', 'base64');
-    const good = await getOverTls(pod, 8443, '/hostname', { ca, servername: 'localhost', rejectUnauthorized: true });
+    const good = await getOverTls(config, pod, 8443, '/hostname', { ca, servername: 'localhost', rejectUnauthorized: true });
     expect(good).toMatchObject({ subject: 'localhost' });
     expect(good.text).toMatch(/^HTTP\/1\.1 200 OK\r\n[^]*\r\n\r\nserver$/);
-    await expect(getOverTls(pod, 8443, '/hostname', { ca, servername: 'example.com', rejectUnauthorized: true })).rejects.toThrow(
+    await expect(getOverTls(config, pod, 8443, '/hostname', { ca, servername: 'example.com', rejectUnauthorized: true })).rejects.toThrow(
       'example.com',
     );
     // A server that speaks none answers as HTTP servers do, which is no TLS.
-    await expect(getOverTls(pod, 8080, '/hostname')).rejects.toThrow(/wrong version number|packet length too long/);
+    await expect(getOverTls(config, pod, 8080, '/hostname')).rejects.toThrow(/wrong version number|packet length too long/);
   });
 
   it('shows a client of a forwarded port as who it is', async () => {
@@ -396,8 +326,8 @@ describe('@kubernetes/client-node', () => {
     const pod = { namespace: 'kube-system', name: pods.items[0]?.metadata?.name as string };
     const { certData, keyData } = config.getCurrentUser() as k8s.User;
     const text = (base64: string | undefined): string => Buffer.from(base64 ?? '', 'base64').toString();
-    const ask = async (options: Parameters<typeof getOverTls>[3]) =>
-      (await getOverTls(pod, 10_250, '/pods', options)).text.split('\r\n')[0];
+    const ask = async (options: Parameters<typeof getOverTls>[4]) =>
+      (await getOverTls(config, pod, 10_250, '/pods', options)).text.split('\r\n')[0];
     expect(await ask({ cert: text(certData), key: text(keyData) })).toBe('HTTP/1.1 200 OK');
     expect(await ask({ authorization: config.users.find((user) => user.token !== undefined)?.token as string })).toBe('HTTP/1.1 200 OK');
     expect(await ask({})).toBe('HTTP/1.1 401 Unauthorized');
@@ -411,14 +341,14 @@ describe('@kubernetes/client-node', () => {
     const pod = { namespace: 'kube-system', name: `${component}-m-k8s` };
     const { certData, keyData } = config.getCurrentUser() as k8s.User;
     const text = (base64: string | undefined): string => Buffer.from(base64 ?? '', 'base64').toString();
-    const metrics = await getOverTls(pod, port, '/metrics', { cert: text(certData), key: text(keyData) });
+    const metrics = await getOverTls(config, pod, port, '/metrics', { cert: text(certData), key: text(keyData) });
     expect(metrics.text).toMatch(/^HTTP\/1\.1 200 OK\r\n/);
     expect(metrics.text).toMatch(counted);
     expect(metrics.text).toContain(`\nleader_election_master_status{name="${component}"} 1\n`);
-    expect((await getOverTls(pod, port, '/metrics')).text).toMatch(
+    expect((await getOverTls(config, pod, port, '/metrics')).text).toMatch(
       /^HTTP\/1\.1 403 [^]*forbidden: User \\"system:anonymous\\" cannot get path \\"\/metrics\\"/,
     );
-    expect((await getOverTls(pod, port, '/healthz')).text).toMatch(/^HTTP\/1\.1 200 [^]*\r\n\r\nok$/);
+    expect((await getOverTls(config, pod, port, '/healthz')).text).toMatch(/^HTTP\/1\.1 200 [^]*\r\n\r\nok$/);
   });
 
   it('reads what kubelets and kube-proxies count', async () => {

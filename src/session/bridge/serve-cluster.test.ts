@@ -1,5 +1,4 @@
 // Tests the API proxy with a real HTTPS client.
-import { request as httpsRequest, type RequestOptions } from 'node:https';
 import { createPrivateKey, createPublicKey, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
@@ -10,6 +9,7 @@ import { readInput } from '../recorded-input.ts';
 import { RecordedRun } from '../recorded-run.ts';
 import { certify, makeAuthority } from './certificate.ts';
 import { serveCluster, type ServedCluster } from './serve-cluster.ts';
+import { httpsCall, readCredentials, type Answer, type CallOptions } from './testing/https-call.ts';
 import { body, configMapBody, field, writtenByGo } from './testing/protobuf-bodies.ts';
 import { makeSigningRequest } from './testing/signing-request.ts';
 
@@ -28,63 +28,14 @@ beforeAll(async () => {
     record: true,
     onCrash: (error) => (crash = error),
   });
-  const kubeconfig = readFileSync(served.kubeconfig, 'utf8');
-  authority = Buffer.from(/certificate-authority-data: (\S+)/.exec(kubeconfig)?.[1] ?? '', 'base64').toString();
-  token = /token: (\S+)/.exec(kubeconfig)?.[1] ?? '';
+  ({ authority, token } = readCredentials(served));
 });
 afterAll(() => {
   served.close();
   expect(crash).toBeUndefined();
 });
 
-interface Answer {
-  readonly status: number;
-  readonly type: string;
-  readonly text: string;
-}
-
-function call(
-  method: string,
-  path: string,
-  options: {
-    readonly body?: string | Buffer;
-    readonly headers?: Record<string, string>;
-    readonly cert?: string;
-    readonly key?: string;
-    readonly until?: (text: string) => boolean;
-  } = {},
-): Promise<Answer> {
-  return new Promise((resolve, reject) => {
-    const init: RequestOptions = {
-      method,
-      ca: authority,
-      servername: 'localhost',
-      headers: {
-        authorization: `Bearer ${token}`,
-        ...(options.body === undefined ? {} : { 'content-length': Buffer.byteLength(options.body) }),
-        ...options.headers,
-      },
-      agent: false,
-      ...(options.cert === undefined ? {} : { cert: options.cert, key: options.key }),
-    };
-    const outgoing = httpsRequest(`${served.url}${path}`, init, (incoming) => {
-      let text = '';
-      const done = () => resolve({ status: incoming.statusCode ?? 0, type: incoming.headers['content-type'] ?? '', text });
-      incoming.setEncoding('utf8');
-      incoming.on('data', (chunk: string) => {
-        text += chunk;
-        if (options.until?.(text) === true) {
-          done();
-          incoming.destroy();
-        }
-      });
-      incoming.on('end', done);
-      incoming.on('error', () => undefined);
-    });
-    outgoing.on('error', reject);
-    outgoing.end(options.body);
-  });
-}
+const call = (method: string, path: string, options?: CallOptions) => httpsCall(served, method, path, options);
 
 const json = (answer: Answer) =>
   JSON.parse(answer.text) as {

@@ -16,8 +16,8 @@ import { badRequest, definitionTerminating, methodNotAllowed, methodNotSupported
 import type { StoredObject } from '../storage/watch-cache.ts';
 import { decodeBody, decodeValue, readBody } from './decode.ts';
 import { readDeleteOptions } from './delete-options.ts';
-import { type ListWatch, includeObjectOf } from './list-watch.ts';
-import { negotiate, noSuchPage, respond, shape } from './negotiate.ts';
+import { type ListWatch } from './list-watch.ts';
+import { includeObjectOf, negotiate, noSuchPage, respond, shape } from './negotiate.ts';
 import { readPatch, type Patch } from './patch.ts';
 import { scaleOf, withScale, withScaleOwners } from './scale.ts';
 import { withWriteOptions } from './write-options.ts';

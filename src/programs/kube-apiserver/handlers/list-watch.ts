@@ -1,36 +1,24 @@
 // Lists and watches, answered from the watch cache. A list without resource version first makes sure that the cache is as new as etcd.
 import type { KindDeclaration } from '../../../api/contract.ts';
 import type { ListMeta } from '../../../api/meta/object.ts';
-import { ApiError } from '../../../client/api-error.ts';
-import type { Host, Mailbox } from '../../../kernel/host.ts';
+import type { Host } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
 import type { HttpResponse } from '../../../wire/http.ts';
-import type { HttpStream } from '../../../wire/http-client.ts';
 import type { StreamReply } from '../../../wire/http-server.ts';
-import type { ApiserverEvent } from '../events.ts';
 import type { ApiRequest } from '../registry/request.ts';
 import type { ServedResource } from '../registry/resources.ts';
 import { fromStorageForm, convertVersions } from '../registry/storage-version.ts';
-import { expired, notAcceptable, resourceVersionTooLarge, serverTimeout, unknownError } from '../status.ts';
+import { notAcceptable, resourceVersionTooLarge, serverTimeout, unknownError } from '../status.ts';
 import type { WatchCaches } from '../storage/watch-caches.ts';
 import type { Storage } from '../storage/storage.ts';
-import { deliver, type CacheChange, type StoredObject, type WatchCache, type Watcher } from '../storage/watch-cache.ts';
+import type { StoredObject, WatchCache } from '../storage/watch-cache.ts';
 import type { WatchHub } from '../storage/watch-hub.ts';
 import { historicalStart, anyRevision, tooOld, writeToken } from './continue-token.ts';
-import {
-  inMetaVersion,
-  jsonHeaders,
-  metadataOf,
-  negotiate,
-  respond,
-  shape,
-  tableOf,
-  type ResponseFormat,
-  type TableOptions,
-} from './negotiate.ts';
+import { includeObjectOf, jsonHeaders, metadataOf, negotiate, respond, shape, tableOf, type ResponseFormat } from './negotiate.ts';
 import { readListOptions } from './list-options.ts';
 import { selectServed, matching } from './select-objects.ts';
 import { readSelection, type Selection } from './selection.ts';
+import { WatchStreams, type WatchOptions } from './watch-streams.ts';
 
 /** `PodList`; definitions of custom resources may choose another name. */
 const listKindOf = ({ kind, custom }: KindDeclaration): string => custom?.listKind ?? `${kind}List`;
@@ -43,14 +31,14 @@ export class ListWatch {
   private readonly storage: Storage;
   private readonly watchCaches: WatchCaches;
   private readonly hub: WatchHub;
-  private readonly bookmarked = new Set<() => void>();
-  private bookmarkTask = false;
+  private readonly streams: WatchStreams;
 
   constructor(parts: { host: Host; storage: Storage; watchCaches: WatchCaches; hub: WatchHub }) {
     this.host = parts.host;
     this.storage = parts.storage;
     this.watchCaches = parts.watchCaches;
     this.hub = parts.hub;
+    this.streams = new WatchStreams(parts.host, parts.hub);
   }
 
   // ---------------------------------------------------------------- list
@@ -114,7 +102,7 @@ export class ListWatch {
     return (yield* this.storage.etcd.range({ key: cache.prefix, limit: 1, keysOnly: true })).header.revision;
   }
 
-  /** A page of the past, read from etcd at its revision. */
+  /** Reads a page from etcd at an older revision, which the cache no longer has. */
   private *listAtRevision(
     request: ApiRequest,
     resource: ServedResource,
@@ -216,195 +204,11 @@ export class ListWatch {
       selection,
       matches: whole.matches,
       form,
-      wanted: wanted === 0 ? cache.revision : wanted,
+      fromRevision: wanted === 0 ? cache.revision : wanted,
       initial: initial === true,
       bookmarks,
       timeoutMs,
     };
-    return { response: { status: 200, headers: jsonHeaders }, run: (stream) => this.run(stream, open) };
+    return { response: { status: 200, headers: jsonHeaders }, run: (stream) => this.streams.run(stream, open) };
   }
-
-  private *run(stream: HttpStream, options: WatchOptions): Task<void> {
-    const { cache, selection, resource, request } = options;
-    const described =
-      resource.groupVersion === 'v1' ? resource.declaration.resource : `${resource.declaration.resource}.${resource.declaration.group}`;
-    const encode = this.encoder(options);
-    const send = (type: string, object: unknown, cause: number): void => stream.send({ type, object, cause }, type);
-    // Where a webhook converts, events wait for it, in order.
-    const waiting = resource.prepare === undefined ? undefined : this.host.tasks.mailbox<CacheChange>();
-    const watcher: Watcher = {
-      fromRevision: options.wanted,
-      ...selection,
-      send: (type, object, change) => {
-        if (waiting === undefined) stream.send({ type, object: encode(object), cause: change.cause }, `${type} ${object.metadata.name}`);
-        else waiting.put(change, change.cause);
-      },
-      end: () => stream.close(),
-    };
-    this.host.trace.emit<ApiserverEvent>({ type: 'apiserver.watch-opened', resource: described, user: request.user.name });
-    if (options.initial) {
-      const { revision } = cache;
-      const objects = yield* selectServed(cache, resource, { ...selection, matches: options.matches });
-      yield* convertVersions(resource, objects, 'served');
-      for (const object of objects) send('ADDED', encode(object), 0);
-      watcher.fromRevision = revision;
-      // Add the changes that happened during the webhook call.
-      for (const change of cache.since(revision) ?? [])
-        if (cache.transition(watcher, change) !== undefined) waiting?.put(change, change.cause);
-      watcher.fromRevision = cache.revision;
-      if (options.bookmarks) send('BOOKMARK', inMetaVersion(options.form, this.bookmark(options, cache.revision, true)), 0);
-    } else {
-      const missed = cache.since(options.wanted);
-      if (missed === undefined) {
-        const status = expired(`too old resource version: ${options.wanted} (${cache.oldestRevision})`).status;
-        send('ERROR', status, 0);
-        return;
-      }
-      for (const change of missed) {
-        const type = cache.transition(watcher, change);
-        if (type === undefined) continue;
-        if (change.cause !== 0) this.host.trace.follow(change.cause);
-        deliver(watcher, type, change);
-      }
-      watcher.fromRevision = Math.max(options.wanted, cache.revision);
-    }
-    const converting =
-      waiting === undefined ? undefined : this.host.tasks.spawn('watch conversion', this.convertEvents(stream, options, waiting, encode));
-    const remove = cache.addWatcher(watcher);
-    const bookmark = (): void => {
-      if (cache.revision > watcher.fromRevision)
-        send('BOOKMARK', inMetaVersion(options.form, this.bookmark(options, cache.revision, false)), 0);
-    };
-    if (options.bookmarks) this.keepBookmarking(bookmark);
-    try {
-      // Send a bookmark just before the watch times out.
-      const lastMs = options.bookmarks ? Math.min(options.timeoutMs, 2000) : 0;
-      yield* stream.receive(options.timeoutMs - lastMs);
-      if (lastMs > 0) {
-        bookmark();
-        yield* stream.receive(lastMs);
-      }
-    } finally {
-      remove();
-      converting?.cancel();
-      this.bookmarked.delete(bookmark);
-      this.host.trace.emit<ApiserverEvent>({ type: 'apiserver.watch-closed', resource: described, user: request.user.name });
-    }
-  }
-
-  private *convertEvents(
-    stream: HttpStream,
-    options: WatchOptions,
-    waiting: Mailbox<CacheChange>,
-    encode: (object: StoredObject) => unknown,
-  ): Task<void> {
-    const { resource, cache, selection, matches } = options;
-    for (;;) {
-      const change = yield* waiting.take();
-      if (change === undefined) return;
-      let next: { readonly type: CacheChange['type']; readonly object: StoredObject; readonly cause: number } | undefined;
-      try {
-        const seen = change.previous === undefined ? [change.object] : [change.previous, change.object];
-        yield* convertVersions(resource, seen, 'served');
-        const watcher: Watcher = {
-          ...selection,
-          matches,
-          fromRevision: 0,
-          send: (type, object, { cause }) => void (next = { type, object, cause }),
-          end: () => undefined,
-        };
-        const type = cache.transition(watcher, change);
-        if (type !== undefined) deliver(watcher, type, change);
-        if (next === undefined) continue;
-        yield* convertVersions(resource, [next.object], 'served');
-      } catch (error) {
-        if (!(error instanceof ApiError)) throw error;
-        // The real server ends a watch whose objects it cannot convert; the client lists again, and is told then.
-        stream.send({ type: 'ERROR', object: error.status, cause: change.cause }, 'ERROR');
-        return stream.close();
-      }
-      stream.send({ type: next.type, object: encode(next.object), cause: next.cause }, `${next.type} ${next.object.metadata.name}`);
-    }
-  }
-
-  private encoder(options: WatchOptions): (object: StoredObject) => unknown {
-    const encode = this.plainEncoder(options);
-    return options.form.metaVersion === undefined ? encode : (object) => inMetaVersion(options.form, encode(object));
-  }
-
-  private plainEncoder(options: WatchOptions): (object: StoredObject) => unknown {
-    const { resource, form, request } = options;
-    const include = includeObjectOf(request);
-    if (form.kind === 'plain')
-      return resource.fromStorage === undefined ? (object) => object : (object) => fromStorageForm(resource, object);
-    if (form.kind === 'metadata') return metadataOf;
-    let first = true;
-    return (object) => {
-      const { resourceVersion } = object.metadata;
-      const table = tableOf(
-        resource,
-        [fromStorageForm(resource, object)],
-        resourceVersion === undefined ? {} : { resourceVersion },
-        { includeObject: include },
-        this.host.clock.wallMs(),
-        first,
-      );
-      first = false;
-      return table;
-    };
-  }
-
-  private bookmark(options: WatchOptions, revision: number, endsInitial: boolean): unknown {
-    const { declaration, groupVersion } = options.resource;
-    const metadata = {
-      resourceVersion: String(revision),
-      ...(endsInitial ? { annotations: { 'k8s.io/initial-events-end': 'true' } } : {}),
-    };
-    if (options.form.kind === 'table')
-      return {
-        kind: 'Table',
-        apiVersion: 'meta.k8s.io/v1',
-        metadata: { resourceVersion: String(revision) },
-        columnDefinitions: null,
-        rows: [{ cells: [], object: { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata } }],
-      };
-    if (options.form.kind === 'metadata') return { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata };
-    return { kind: declaration.kind, apiVersion: groupVersion, metadata };
-  }
-
-  /** Sends a bookmark about once a minute to every watch that allows them. */
-  private keepBookmarking(bookmark: () => void): void {
-    this.bookmarked.add(bookmark);
-    if (this.bookmarkTask) return;
-    this.bookmarkTask = true;
-    this.host.tasks.spawn('bookmarks', this.runBookmarks());
-  }
-
-  private *runBookmarks(): Task<void> {
-    for (;;) {
-      yield* this.host.clock.sleep(60_000 * (0.95 + 0.1 * this.host.random.next()));
-      this.hub.requestProgress();
-      yield* this.host.clock.sleep(100);
-      for (const bookmark of this.bookmarked) bookmark();
-    }
-  }
-}
-
-interface WatchOptions {
-  readonly request: ApiRequest;
-  readonly resource: ServedResource;
-  readonly cache: WatchCache;
-  readonly selection: Selection;
-  /** The selector's predicate, even if it can only run after conversion. */
-  readonly matches: Selection['matches'];
-  readonly form: ResponseFormat;
-  readonly wanted: number;
-  readonly initial: boolean;
-  readonly bookmarks: boolean;
-  readonly timeoutMs: number;
-}
-
-export function includeObjectOf(request: ApiRequest): TableOptions['includeObject'] {
-  const value = request.info.query.get('includeObject');
-  return value === 'None' || value === 'Object' ? value : 'Metadata';
 }

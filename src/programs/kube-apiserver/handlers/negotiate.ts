@@ -3,6 +3,7 @@ import { definedFields } from '../../../api/meta/defined-fields.ts';
 import type { Json, ListMeta } from '../../../api/meta/object.ts';
 import { printYaml } from '../../../api/yaml/print-yaml.ts';
 import type { HttpResponse } from '../../../wire/http.ts';
+import type { ApiRequest } from '../registry/request.ts';
 import type { ServedResource } from '../registry/resources.ts';
 import { notAcceptable } from '../status.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
@@ -169,4 +170,10 @@ export function shape(
     { includeObject },
     wallMs,
   );
+}
+
+/** How much of each object a table row carries, from the query parameter `includeObject`. */
+export function includeObjectOf(request: ApiRequest): TableOptions['includeObject'] {
+  const value = request.info.query.get('includeObject');
+  return value === 'None' || value === 'Object' ? value : 'Metadata';
 }

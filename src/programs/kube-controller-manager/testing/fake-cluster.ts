@@ -1,8 +1,5 @@
-// A small stand-in for an API server and kubelets, for tests of this room alone: it stores, lists, watches and patches, and notes every
-// request.
-import { definedFields } from '../../../api/meta/defined-fields.ts';
-import { applyMergePatch } from '../../../api/meta/patch/merge-patch.ts';
-import { applyStrategicPatch } from '../../../api/meta/patch/strategic.ts';
+// A fake API server with fake kubelets, for the controllers' tests. It stores, lists, watches and patches, and logs every request.
+import { definedFields, omitEmpty } from '../../../api/meta/defined-fields.ts';
 import { formatTime } from '../../../api/meta/time.ts';
 import { createWorld } from '../../../kernel/create-world.ts';
 import type { Host, Mailbox, Program } from '../../../kernel/host.ts';
@@ -10,7 +7,7 @@ import type { Task } from '../../../kernel/task.ts';
 import type { TraceEvent, World } from '../../../kernel/world.ts';
 import type { HttpRequest, HttpResponse } from '../../../wire/http.ts';
 import { serveHttp, type StreamReply } from '../../../wire/http-server.ts';
-import { anything, kinds, groups, clusterScoped } from './fake-kinds.ts';
+import { clusterScoped, discoveryOf, groups, kinds, requestedObject } from './fake-kinds.ts';
 
 export type AnyObject = any;
 
@@ -266,8 +263,7 @@ export class FakeCluster {
     yield* host.clock.sleep(1);
     const token = request.headers['authorization']?.replace('Bearer token-', '').replace(/-controller$/, '');
     const user = token === undefined ? (request.headers['user-agent'] ?? '') : `sa:${token}`;
-    const answer = this.answer(host, request, user);
-    return answer;
+    return this.answer(host, request, user);
   }
 
   private answer(host: Host, request: HttpRequest, user: string): HttpResponse | StreamReply {
@@ -281,23 +277,8 @@ export class FakeCluster {
       reply(code, { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', code, reason, message });
     if (parts.length === 1) {
       note('get', '', '', 200);
-      const items = Object.entries(groups)
-        .filter(([group]) => (group === '') === (parts[0] === 'api') && (group !== 'example.com' || this.hasWidgets))
-        .map(([group, resources]) => ({
-          metadata: { name: group },
-          versions: [
-            {
-              version: 'v1',
-              resources: resources.map((resource) => ({
-                resource,
-                responseKind: { kind: kinds[resource] },
-                scope: clusterScoped.has(resource) ? 'Cluster' : 'Namespaced',
-                verbs: ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'update', 'watch'],
-              })),
-            },
-          ],
-        }));
-      return reply(200, { kind: 'APIGroupDiscoveryList', items });
+      const isServed = (group: string) => (group === '') === (parts[0] === 'api') && (group !== 'example.com' || this.hasWidgets);
+      return reply(200, discoveryOf(isServed));
     }
     const rest = parts.slice(parts[0] === 'api' ? 2 : 3);
     let namespace = '';
@@ -386,20 +367,8 @@ export class FakeCluster {
       if (this.store.has(target)) return fail(409, 'AlreadyExists');
       if (namespace !== '' && this.get('namespaces', namespace)?.metadata.deletionTimestamp !== undefined)
         return fail(403, 'Forbidden', `unable to create new content in namespace ${namespace} because it is being terminated`);
-      return done(
-        201,
-        this.write(
-          resource,
-          target,
-          {
-            ...body,
-            metadata: { ...body.metadata, name: made, ...(namespace === '' ? {} : { namespace }) },
-            ...(resource === 'pods' ? {} : {}),
-          },
-          undefined,
-          true,
-        ),
-      );
+      const metadata = { ...body.metadata, name: made, ...omitEmpty({ namespace }) };
+      return done(201, this.write(resource, target, { ...body, metadata }, undefined, true));
     }
     if (shown === 'events') return done(200, body);
     if (old === undefined) return fail(404, 'NotFound', `${resource} "${name}" not found`);
@@ -410,11 +379,7 @@ export class FakeCluster {
       this.deleteObject(resource, key, body?.propagationPolicy ?? 'Background', body?.gracePeriodSeconds);
       return done(200, old);
     }
-    let patched;
-    if (verb === 'update') patched = body;
-    else if (request.headers['content-type']?.includes('strategic') === true) patched = applyStrategicPatch(old, body, anything);
-    else patched = applyMergePatch(old, body);
-    const wanted = patched as AnyObject;
+    const wanted: AnyObject = requestedObject(request, old);
     if (wanted.metadata.resourceVersion !== undefined && wanted.metadata.resourceVersion !== old.metadata.resourceVersion)
       return fail(409, 'Conflict', `Operation cannot be fulfilled on ${resource} "${name}": the object has been modified`);
     const next =

@@ -1,5 +1,9 @@
 // The kinds that the fake cluster serves, and how it merges their lists.
+import type { Json } from '../../../api/meta/object.ts';
+import { applyMergePatch } from '../../../api/meta/patch/merge-patch.ts';
 import type { PatchSchema } from '../../../api/meta/patch/schema.ts';
+import { applyStrategicPatch } from '../../../api/meta/patch/strategic.ts';
+import type { HttpRequest } from '../../../wire/http.ts';
 
 const keyed: Readonly<Record<string, string>> = { conditions: 'type', ownerReferences: 'uid', containers: 'name' };
 export const anything: PatchSchema = { field: (name) => schemaFor(name), item: () => anything, patchStrategy: [] };
@@ -75,3 +79,32 @@ export const clusterScoped = new Set([
   'servicecidrs',
   'ipaddresses',
 ]);
+
+/** The aggregated discovery document of the groups that `isServed` accepts. */
+export function discoveryOf(isServed: (group: string) => boolean): unknown {
+  const items = Object.entries(groups)
+    .filter(([group]) => isServed(group))
+    .map(([group, resources]) => ({
+      metadata: { name: group },
+      versions: [
+        {
+          version: 'v1',
+          resources: resources.map((resource) => ({
+            resource,
+            responseKind: { kind: kinds[resource] },
+            scope: clusterScoped.has(resource) ? 'Cluster' : 'Namespaced',
+            verbs: ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'update', 'watch'],
+          })),
+        },
+      ],
+    }));
+  return { kind: 'APIGroupDiscoveryList', items };
+}
+
+/** The object that a PUT or PATCH of `old` asks for. */
+export function requestedObject({ method, headers, body }: HttpRequest, old: Json): unknown {
+  if (method === 'PUT') return body;
+  return headers['content-type']?.includes('strategic')
+    ? applyStrategicPatch(old, body as Json, anything)
+    : applyMergePatch(old, body as Json);
+}

@@ -13,6 +13,7 @@ import { cordonCommand, drainCommand, uncordonCommand } from './drain.ts';
 import { eventsCommand } from './events.ts';
 import { attachCommand, execCommand, portForwardCommand } from './exec.ts';
 import { explainCommand } from './explain.ts';
+import { exposeCommand } from './expose.ts';
 import { getCommand } from './get.ts';
 import {
   apiResourcesCommand,
@@ -30,7 +31,7 @@ import { editCommand } from './edit.ts';
 import { patchCommand, replaceCommand } from './patch.ts';
 import { proxyCommand } from './proxy.ts';
 import { rolloutCommand } from './rollout/rollout.ts';
-import { exposeCommand, runCommand } from './run-pod.ts';
+import { runCommand } from './run-pod.ts';
 import { autoscaleCommand, scaleCommand } from './scale.ts';
 import { setCommand } from './set/set.ts';
 import { taintCommand } from './taint.ts';

@@ -1,0 +1,53 @@
+// The disk as a program sees it. `machine/disk-view.ts` implements it.
+import type { Mailbox } from './host.ts';
+import type { Task } from './task.ts';
+
+/**
+ * Files by absolute path, seen through the process's mounts. A value is anything that is never changed after writing (usually a string). A
+ * write is visible at once to all processes on the machine; only synced data is sure to survive a power loss.
+ */
+export interface Disk {
+  read(path: string): unknown;
+  readText(path: string): string | undefined;
+  write(path: string, value: unknown): void;
+  remove(path: string): void;
+  exists(path: string): boolean;
+  /** Paths under a folder, sorted: all files below it, at any depth. */
+  list(folder: string): readonly string[];
+  /** Appends one record to a log file. Unsynced records at the end may be lost, or torn (replaced by a TornRecord), at a crash. */
+  append(path: string, record: unknown): void;
+  /** All records of a log file, in order. */
+  readLog(path: string): readonly unknown[];
+  /** Replaces a log file's records from `from` on (0: all) with `records`; for truncation and compaction. */
+  rewriteLog(path: string, from: number, records: readonly unknown[]): void;
+  /** Makes everything written so far under `path` (a file or folder) survive a crash. Takes the machine's fsync time. */
+  sync(path: string): Task<void>;
+  /** Like inotify: returns a mailbox that receives the path of each change under `folder`. */
+  watch(folder: string): Mailbox<string>;
+  /** The mode and owner of a file or folder. Empty if none were set (root, 0644 or 0755). */
+  attributes(path: string): FileAttributes;
+  /** Whether the file's mode lets this process's user read it. A file without a mode is open to all. Writes without permission throw. */
+  mayRead(path: string): boolean;
+  /** The process's mount points, longest first. */
+  readonly mountPoints: readonly string[];
+  /** Sets the given attributes and keeps the others. Removing the file clears them. */
+  setAttributes(path: string, attributes: FileAttributes): void;
+}
+
+export interface FileAttributes {
+  /** Permission bits, e.g. 0o644. */
+  readonly mode?: number;
+  readonly uid?: number;
+  readonly gid?: number;
+  /** Marks a folder, and everything below it, as an in-memory file system. */
+  readonly medium?: 'tmpfs';
+  /** Capacity of the tmpfs. */
+  readonly sizeBytes?: number;
+  /** Of a file: the disk space that `fallocate` gave it. Contents themselves count as nothing. */
+  readonly allocatedBytes?: number;
+}
+
+/** Replaces a record that was half written at a crash. */
+export interface TornRecord {
+  readonly torn: true;
+}
