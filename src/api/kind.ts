@@ -24,10 +24,7 @@ export const column = (name: string, type: Column['type'] = 'string', priority: 
  */
 export function columns(always: string, wide = ''): readonly Column[] {
   const read = (word: string, priority: 0 | 1): Column => {
-    let type: 'integer' | 'string' | 'boolean' | 'date' = 'string';
-    if (word.endsWith('#')) type = 'integer';
-    else if (word.endsWith('?')) type = 'boolean';
-    else if (word.endsWith('@')) type = 'date';
+    const type = ({ '#': 'integer', '?': 'boolean', '@': 'date' } as const)[word.slice(-1)] ?? 'string';
     const name = (type === 'string' ? word : word.slice(0, -1)).replace(/_/g, ' ');
     return column(name, type, priority, name === 'Name' ? 'name' : undefined);
   };

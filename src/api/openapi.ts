@@ -175,9 +175,7 @@ export interface ApiInfo {
 
 /** /openapi/v3/api, /apis, /version and /apis/GROUP: undefined for other paths. */
 export function openApiV3RootDocument(path: string, info: ApiInfo): Node | undefined {
-  let root: string | undefined;
-  if (Object.hasOwn(rootSchemas, path)) root = rootSchemas[path];
-  else if (/^apis\/[^/]+$/.test(path)) root = groupSchema;
+  const root = rootSchemaOf(path);
   if (root === undefined) return undefined;
   const schemas = schemasOf([root], 'v3');
   const name = root.startsWith('loose:') ? root.slice('loose:'.length) : fullDefinitionName(root);
@@ -215,4 +213,10 @@ export function openApiV2Document(kinds: readonly DescribedKind[], info: ApiInfo
       'io.k8s.apimachinery.pkg.apis.meta.v1.Patch': patchSchema,
     },
   };
+}
+
+function rootSchemaOf(path: string): string | undefined {
+  if (Object.hasOwn(rootSchemas, path)) return rootSchemas[path];
+  if (/^apis\/[^/]+$/.test(path)) return groupSchema;
+  return undefined;
 }

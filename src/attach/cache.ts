@@ -1,9 +1,9 @@
 // Everything that the page knows of a real cluster. Pods and events are kept in a short form, because there may be tens of thousands.
 import type { DaemonSetStatus, DeploymentSpec, DeploymentStatus, StatefulSetSpec } from '../api/generated/apps-v1.ts';
-import type { Event, Node } from '../api/generated/core-v1.ts';
+import type { Event, Node, Pod } from '../api/generated/core-v1.ts';
 import { objectRecord } from '../scene/folds/objects.ts';
 import { podRecord, requestsOf, type Requests } from '../scene/folds/pods.ts';
-import type { Stored, StoredPod } from '../scene/folds/stored-object.ts';
+import type { Stored } from '../scene/folds/stored-object.ts';
 import type { ObjectRecord, PodRecord } from '../scene/records.ts';
 import type { Connection, Sink } from './reflector.ts';
 import { resources, type ApiObject, type Kind } from './resources.ts';
@@ -119,7 +119,7 @@ export class ClusterCache {
     if (kind === 'Node') return this.nodes.put(uid, object as Node);
     if (kind === 'Event') return this.events.put(uid, shortEvent(uid, object as Event, receivedMs));
     if (kind === 'Pod') {
-      const [pod, before] = [object as StoredPod, this.pods.items.get(uid)];
+      const [pod, before] = [object as Pod, this.pods.items.get(uid)];
       this.pods.put(uid, { record: podRecord(pod, uid, 0), requests: requestsOf(pod), appearedMs: before?.appearedMs ?? receivedMs });
       if (isWatched && before === undefined) this.onWatched?.(object, undefined);
       return;

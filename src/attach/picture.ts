@@ -1,7 +1,7 @@
 // Turns the cache into scene records: the control plane and one page of workers. A program is drawn only if the API gives evidence of it.
 import type { Node } from '../api/generated/core-v1.ts';
 import { nodeRecord } from '../scene/folds/objects.ts';
-import type { StoredNode } from '../scene/folds/stored-object.ts';
+import type {} from '../scene/folds/stored-object.ts';
 import type { MachineRecord, PodRecord, ProcessRecord, SceneRecord } from '../scene/records.ts';
 import { machineThing, partThing, type Thing } from '../scene/story/story.ts';
 import type { ClusterCache } from './cache.ts';
@@ -126,6 +126,6 @@ function drawMachine(
     requested.memoryBytes += requests.memoryBytes;
     requested.pods++;
   }
-  if (node !== undefined) records.push(nodeRecord(machine, node as StoredNode, requested));
+  if (node !== undefined) records.push(nodeRecord(machine, node as Node, requested));
   return [...records, ...processes.values()];
 }

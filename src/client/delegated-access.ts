@@ -1,5 +1,6 @@
 // Delegated authentication and authorization, as in k8s.io/apiserver. The user comes from the front proxy's headers, else from a client
 // certificate signed by the cluster CA, else from a TokenReview. The API server decides authorization; results are cached for 10 s.
+import type { TokenReview } from '../api/generated/authentication-v1.ts';
 import type { Host } from '../kernel/host.ts';
 import { NetworkError } from '../kernel/network/network-error.ts';
 import type { Task } from '../kernel/task.ts';
@@ -98,7 +99,7 @@ export class DelegatedAccess {
 
   private *review(token: string): Task<User | undefined> {
     const body = { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenReview', metadata: {}, spec: { token } };
-    const { status } = (yield* this.client.raw('POST', '/apis/authentication.k8s.io/v1/tokenreviews', { body })).body as Reviewed;
+    const { status } = (yield* this.client.raw('POST', '/apis/authentication.k8s.io/v1/tokenreviews', { body })).body as TokenReview;
     if (status?.authenticated !== true) return undefined;
     const { username = '', uid, groups = [], extra = {} } = status.user ?? {};
     return { name: username, ...(uid === undefined ? {} : { uid }), groups, extra, method: 'token' };
@@ -145,18 +146,6 @@ export class DelegatedAccess {
       throw error;
     }
   }
-}
-
-interface Reviewed {
-  readonly status?: {
-    readonly authenticated?: boolean;
-    readonly user?: {
-      readonly username?: string;
-      readonly uid?: string;
-      readonly groups?: readonly string[];
-      readonly extra?: User['extra'];
-    };
-  };
 }
 
 /** The user named in a front proxy's X-Remote-* headers, if any. */

@@ -138,33 +138,29 @@ class Reflector<T extends ApiObject> implements RunningInformer<T> {
   // ---------------------------------------------------------------- the loop
 
   private *run(): Task<void> {
-    let expired = false;
+    let resourceVersion = this.lastResourceVersion || '0';
     while (!this.stopped) {
       try {
-        let resourceVersion: string;
-        if (expired) resourceVersion = '';
-        else if (this.lastResourceVersion === '') resourceVersion = '0';
-        else resourceVersion = this.lastResourceVersion;
-        const list = yield* this.client.list<T>(this.ref, this.options.namespace ?? '', {
-          query: this.query(resourceVersion === '' ? {} : { resourceVersion }),
-        });
-        expired = false;
-        this.replace(list.items, list.apiVersion, list.kind.replace(/List$/, ''));
-        this.lastResourceVersion = list.metadata.resourceVersion ?? '';
-        this.becomeSynced();
+        yield* this.relist(resourceVersion);
       } catch (error) {
         this.noteFailure(error);
-        if (isExpired(error) || isTooLarge(error)) {
-          if (!expired) {
-            expired = true;
-            continue;
-          }
-        }
-        yield* this.backOff();
+        if (resourceVersion !== '' && (isExpired(error) || isTooLarge(error))) resourceVersion = '';
+        else yield* this.backOff();
         continue;
       }
-      expired = yield* this.watchUntilLost();
+      const hasExpired = yield* this.watchUntilLost();
+      resourceVersion = hasExpired ? '' : this.lastResourceVersion || '0';
     }
+  }
+
+  /** Replaces the cache with a list that is at least as new as `resourceVersion`: '0' accepts any, '' asks for the newest. */
+  private *relist(resourceVersion: string): Task<void> {
+    const list = yield* this.client.list<T>(this.ref, this.options.namespace ?? '', {
+      query: this.query(resourceVersion === '' ? {} : { resourceVersion }),
+    });
+    this.replace(list.items, list.apiVersion, list.kind.replace(/List$/, ''));
+    this.lastResourceVersion = list.metadata.resourceVersion ?? '';
+    this.becomeSynced();
   }
 
   /** Watches and reconnects until a relist is needed. Returns whether the last resource version has expired. */

@@ -89,29 +89,27 @@ class Elector {
 
   *renewUntilLost(): Task<'lost'> {
     const { lease, namespace, identity } = this.options;
-    for (;;) {
+    do {
       yield* this.host.clock.sleep(this.retryPeriodMs);
-      const deadlineMs = this.host.clock.nowMs() + this.renewDeadlineMs;
-      let renewed = false;
-      for (;;) {
-        if (deadlineMs <= this.host.clock.nowMs()) break;
-        renewed = yield* this.tryAcquireOrRenew(deadlineMs);
-        if (renewed) break;
-        const pauseMs = Math.min(this.retryPeriodMs, deadlineMs - this.host.clock.nowMs());
-        if (pauseMs > 0) yield* this.host.clock.sleep(pauseMs);
-      }
-      if (renewed) continue;
-      this.host.trace.emit<ClientEvent>({
-        type: 'lease.lost',
-        lease: `${namespace}/${lease}`,
-        identity,
-        message: 'context deadline exceeded',
-      });
-      this.host.output.error(
-        `"Failed to renew lease" lock="${namespace}/${lease}" err="context deadline exceeded"\n"leaderelection lost"\n`,
-      );
-      return 'lost';
+    } while (yield* this.renewBeforeDeadline());
+    this.host.trace.emit<ClientEvent>({
+      type: 'lease.lost',
+      lease: `${namespace}/${lease}`,
+      identity,
+      message: 'context deadline exceeded',
+    });
+    this.host.output.error(`"Failed to renew lease" lock="${namespace}/${lease}" err="context deadline exceeded"\n"leaderelection lost"\n`);
+    return 'lost';
+  }
+
+  private *renewBeforeDeadline(): Task<boolean> {
+    const deadlineMs = this.host.clock.nowMs() + this.renewDeadlineMs;
+    while (this.host.clock.nowMs() < deadlineMs) {
+      if (yield* this.tryAcquireOrRenew(deadlineMs)) return true;
+      const pauseMs = Math.min(this.retryPeriodMs, deadlineMs - this.host.clock.nowMs());
+      if (pauseMs > 0) yield* this.host.clock.sleep(pauseMs);
     }
+    return false;
   }
 
   /** One request may take half the renew deadline (as client-go's resource lock sets it), and never longer than until `deadlineMs`. */

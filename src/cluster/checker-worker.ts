@@ -83,9 +83,7 @@ export class Worker {
   }
 
   private count(operation: string, answer: RegisterAnswer | undefined): void {
-    let outcome: 'unknown' | 'refused' | 'ok' = 'ok';
-    if (answer === 'unknown') outcome = 'unknown';
-    else if (answer === undefined || 'refused' in answer) outcome = 'refused';
+    const outcome = outcomeOf(answer);
     this.host.trace.emit<CheckerClientEvent>({ type: 'checker.operation', operation, outcome });
   }
 
@@ -205,4 +203,10 @@ function refusalOf(error: ApiError | NetworkError): RegisterAnswer | undefined {
   if (isConflict(error)) return { refused: 'conflict' };
   if (isNotFound(error)) return { refused: 'absent' };
   return isApiError(error) && error.code < 500 && error.code !== 408 ? undefined : 'unknown';
+}
+
+function outcomeOf(answer: object | 'unknown' | undefined): 'unknown' | 'refused' | 'ok' {
+  if (answer === 'unknown') return 'unknown';
+  if (answer === undefined || 'refused' in answer) return 'refused';
+  return 'ok';
 }

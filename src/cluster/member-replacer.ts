@@ -58,17 +58,15 @@ function* stop(host: Host, os: OperatingSystem): Task<void> {
 
 /** Removes the member at `ownUrl`, adds a new one and returns the members. Lists the members again after each lost response. */
 function* exchange(host: Host, others: readonly string[], ownUrl: string): Task<readonly Member[]> {
-  let removed = false;
   for (let turn = 0; ; turn++) {
     const endpoint = others[turn % others.length] as string;
     const members = yield* call(host, endpoint, 'MemberList', {});
     const own = members?.find((each) => each.peerUrls.includes(ownUrl));
     // A member without a name has never been started: it is the one that was added.
-    if (members !== undefined && own !== undefined && own.name === '' && removed) return members;
-    if (own !== undefined && own.name !== '') yield* call(host, endpoint, 'MemberRemove', { id: own.id });
+    if (members !== undefined && own?.name === '') return members;
+    if (own !== undefined) yield* call(host, endpoint, 'MemberRemove', { id: own.id });
     else if (members !== undefined) {
-      removed = true;
-      const after = own === undefined ? yield* call(host, endpoint, 'MemberAdd', { peerUrls: [ownUrl] }) : members;
+      const after = yield* call(host, endpoint, 'MemberAdd', { peerUrls: [ownUrl] });
       if (after !== undefined) return after;
     }
     yield* host.clock.sleep(retryMs);

@@ -1,22 +1,14 @@
 // The latest committed state, built from the revisions that etcd members trace.
+import type { DeploymentSpec, DeploymentStatus } from '../api/generated/apps-v1.ts';
+import type { PodSpec, PodStatus } from '../api/generated/core-v1.ts';
+import type { ApiObject } from '../api/meta/object.ts';
 import type { TraceEvent } from '../kernel/world.ts';
 import type { EtcdEvent } from '../programs/etcd/events.ts';
 
-interface Condition {
-  readonly type: string;
-  readonly status: string;
-}
-
-interface StoredObject {
-  readonly metadata: { readonly name: string; readonly deletionTimestamp?: string };
-  readonly spec?: { readonly replicas?: number; readonly nodeName?: string };
-  readonly status?: {
-    readonly readyReplicas?: number;
-    readonly updatedReplicas?: number;
-    readonly replicas?: number;
-    readonly phase?: string;
-    readonly conditions?: readonly Condition[];
-  };
+/** A Node, Pod or Deployment, as far as this file reads it. */
+interface StoredObject extends ApiObject {
+  readonly spec?: Pick<DeploymentSpec, 'replicas'> & Pick<PodSpec, 'nodeName'>;
+  readonly status?: DeploymentStatus & Pick<PodStatus, 'phase'>;
 }
 
 const isReady = (object: StoredObject): boolean =>

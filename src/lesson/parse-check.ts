@@ -148,11 +148,9 @@ export function readBody(check: Reader): CheckBody {
 
 function readiness(reader: Reader): 'True' | 'False' | 'Unknown' {
   const text = reader.text();
-  let value: string;
-  if (text === 'true') value = 'True';
-  else if (text === 'false') value = 'False';
-  else value = text;
-  if (value === 'True' || value === 'False' || value === 'Unknown') return value;
+  if (text === 'true') return 'True';
+  if (text === 'false') return 'False';
+  if (text === 'True' || text === 'False' || text === 'Unknown') return text;
   reader.fail('True, False or Unknown is expected');
   return 'True';
 }

@@ -243,10 +243,9 @@ export class RaftCore {
     const from = m.from === '' ? this.id : m.from;
     const isVote = m.type === 'MsgVote' || m.type === 'MsgVoteResp' || m.type === 'MsgPreVote' || m.type === 'MsgPreVoteResp';
     // Vote messages carry their own term. Proposals and reads may be forwarded and carry none.
-    let term: number;
-    if (isVote) term = m.term;
-    else if (m.type === 'MsgProp' || m.type === 'MsgReadIndex') term = 0;
-    else term = this.term;
+    // Requests that are forwarded to the leader carry no term.
+    const ownTerm = m.type === 'MsgProp' || m.type === 'MsgReadIndex' ? 0 : this.term;
+    const term = isVote ? m.term : ownTerm;
     invariant(!isVote || term > 0, `term should be set when sending ${m.type}`);
     const sent = stamped(m, from, term);
     if (afterAppend.has(m.type)) this.responses.push(sent);

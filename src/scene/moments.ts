@@ -1,9 +1,11 @@
 // Finds the moments for the timeline, each with the input or fault that caused it.
+import { podStatusText } from '../api/core/pod-row.ts';
+import type { Deployment } from '../api/generated/apps-v1.ts';
+import type { Node, Pod } from '../api/generated/core-v1.ts';
 import type { EventId } from '../kernel/host.ts';
 import type { TraceEvent } from '../kernel/world.ts';
 import type { ObjectChange } from './folds/etcd.ts';
-import { podStatusText } from './folds/pods.ts';
-import type { StoredNode, StoredPod } from './folds/stored-object.ts';
+import type {} from './folds/stored-object.ts';
 import { sentence, type Sentence } from './sentences.ts';
 import { describeEvent, type TracedEvent } from './describe-event.ts';
 import type { TraceStore } from './trace-store.ts';
@@ -226,18 +228,15 @@ export class Moments {
   changed(event: TraceEvent, { parts, after, before }: ObjectChange): void {
     switch (parts.resource) {
       case 'nodes':
-        this.node(event, parts.name, after as StoredNode | null);
+        this.node(event, parts.name, after as Node | null);
         break;
       case 'pods':
-        this.podChanged(event, `${parts.namespace}/${parts.name}`, after as StoredPod | null, before as StoredPod | null);
+        this.podChanged(event, `${parts.namespace}/${parts.name}`, after as Pod | null, before as Pod | null);
         break;
       case 'deployments':
       case 'statefulsets': {
         if (after === null) break;
-        const { spec, status } = after as {
-          readonly spec?: { readonly replicas?: number };
-          readonly status?: { readonly readyReplicas?: number; readonly updatedReplicas?: number; readonly replicas?: number };
-        };
+        const { spec, status } = after as Partial<Deployment>;
         const name = `${parts.namespace}/${parts.name}`;
         const whole =
           (status?.readyReplicas ?? 0) === (spec?.replicas ?? 1) &&
@@ -255,7 +254,7 @@ export class Moments {
     }
   }
 
-  private node(event: TraceEvent, name: string, node: StoredNode | null): void {
+  private node(event: TraceEvent, name: string, node: Node | null): void {
     const ready = node?.status?.conditions?.find((condition) => condition.type === 'Ready')?.status;
     const before = this.nodes.get(name);
     if (node === null) this.nodes.delete(name);
@@ -265,7 +264,7 @@ export class Moments {
     else if (before === 'True') this.add(event, 'node', 'bad', sentence('moment.node-not-ready', { node: name }));
   }
 
-  private podChanged(event: TraceEvent, name: string, pod: StoredPod | null, before: StoredPod | null): void {
+  private podChanged(event: TraceEvent, name: string, pod: Pod | null, before: Pod | null): void {
     if (pod === null) {
       this.pods.delete(name);
       return;

@@ -43,10 +43,8 @@ export class TraceStore {
     const index = id >> chunkBits;
     if (index !== this.chunkIndex) this.enter(index);
     const at = id & chunkMask;
-    let root: number;
-    if (isRoot) root = id;
-    else if (cause === 0) root = 0;
-    else root = this.root(cause);
+    const inherited = cause === 0 ? 0 : this.root(cause);
+    const root = isRoot ? id : inherited;
     const { causes, roots, times, types } = this.chunk;
     causes[at] = cause;
     roots[at] = root;

@@ -1,5 +1,6 @@
 // "Why?": the chain of causes from an event back to the user's input, told in sentences, oldest first.
 import type { EventId } from '../kernel/host.ts';
+import type { TraceEvent } from '../kernel/world.ts';
 import type { TraceStore } from './trace-store.ts';
 import { describeEvent, displayNameOf, objectOfKey, type TracedEvent } from './describe-event.ts';
 import { sentence, type Sentence } from './sentences.ts';
@@ -72,14 +73,7 @@ export function stepsOf(trace: TraceStore, chain: readonly EventId[]): readonly 
     if (insideRequest.has(data.type) && !isLast) continue;
     if (data.type === 'process.exited' && data.code === 0 && !isLast) continue;
     if (data.type === 'kubelet.status' && data.phase === 'Pending' && !isLast) continue;
-    let description: Sentence | undefined;
-    if (data.type === 'apiserver.stored') description = writing(user, data.key, data.change);
-    else if (data.type === 'etcd.revision') {
-      const change = data.changes[0];
-      if (change === undefined) continue;
-      const write = change.prev === null ? 'create' : 'update';
-      description = writing(user, change.key, change.value === null ? 'delete' : write);
-    } else description = describeEvent(event)?.sentence;
+    const description = describeStep(event, user);
     if (description === undefined) continue;
     const last = steps.at(-1);
     if (
@@ -98,4 +92,15 @@ function writing(user: string, key: string, change: 'create' | 'update' | 'delet
   if (resource === 'events' || resource === 'leases') return undefined;
   const who = displayNameOf(user);
   return who === '' ? undefined : sentence(`write.${change}`, { who, kind, name });
+}
+
+/** A write is told as the action of the `user` who requested it. */
+function describeStep(event: TraceEvent, user: string): Sentence | undefined {
+  const data = event.data as TracedEvent;
+  if (data.type === 'apiserver.stored') return writing(user, data.key, data.change);
+  if (data.type !== 'etcd.revision') return describeEvent(event)?.sentence;
+  const change = data.changes[0];
+  if (change === undefined) return undefined;
+  const write = change.prev === null ? 'create' : 'update';
+  return writing(user, change.key, change.value === null ? 'delete' : write);
 }

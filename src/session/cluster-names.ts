@@ -1,22 +1,11 @@
 // Kinds and names of the cluster's objects for Tab, as etcd holds them at the moment shown.
+import type { CustomResourceDefinition } from '../api/generated/apiextensions-v1.ts';
 import { kinds } from '../api/registry.ts';
 import type { ClusterNames, ResourceNames } from '../cluster/completer.ts';
 import type { KeyStore } from '../scene/key-store.ts';
 
 interface Resource extends ResourceNames {
   readonly prefix: string;
-}
-interface Definition {
-  readonly spec?: {
-    readonly group?: string;
-    readonly scope?: string;
-    readonly names?: {
-      readonly plural?: string;
-      readonly singular?: string;
-      readonly kind?: string;
-      readonly shortNames?: readonly string[];
-    };
-  };
 }
 
 export function clusterNames(keys: KeyStore, atMs: number): ClusterNames {
@@ -50,7 +39,7 @@ function builtIn(): readonly Resource[] {
 
 function custom(keys: KeyStore, atMs: number): readonly Resource[] {
   return [...keys.keysUnder('/registry/apiextensions.k8s.io/customresourcedefinitions/')].flatMap((key) => {
-    const spec = (keys.at(key, atMs) as Definition | undefined)?.spec;
+    const spec = (keys.at(key, atMs) as CustomResourceDefinition | undefined)?.spec;
     if (spec?.names?.plural === undefined) return [];
     const { plural, singular = '', kind = '', shortNames = [] } = spec.names;
     return { plural, singular, short: shortNames, namespaced: spec.scope === 'Namespaced', kind, prefix: `${spec.group ?? ''}/${plural}` };

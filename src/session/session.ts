@@ -103,10 +103,7 @@ export class Session {
       epochMs: 0,
       inputs: [],
     };
-    let message: string;
-    if (!(error instanceof Error)) message = String(error);
-    else if (error instanceof AssertionFailure) message = error.message;
-    else message = error.stack ?? error.message;
+    const message = crashMessage(error);
     this.send({ kind: 'crashed', message, seed: run.seed, run });
   }
 
@@ -295,4 +292,10 @@ export class Session {
   private show(isUrgent: boolean): void {
     if (this.replay === undefined) this.frames.show(isUrgent);
   }
+}
+
+function crashMessage(error: unknown): string {
+  if (!(error instanceof Error)) return String(error);
+  if (error instanceof AssertionFailure) return error.message;
+  return error.stack ?? error.message;
 }

@@ -171,9 +171,7 @@ class Checker {
   }
 
   private wrong(node: YamlNode, path: string, type: string): void {
-    let actualType = 'list';
-    if (node.kind === 'scalar') actualType = typeNameOf(toValue(node));
-    else if (node.kind === 'mapping') actualType = 'object';
+    const actualType = nodeTypeName(node);
     this.add(
       node,
       'yaml.wrong-type',
@@ -243,4 +241,10 @@ export function checkYaml(text: string): { readonly problems: readonly YamlProbl
     });
   }
   return { problems: checker.problems };
+}
+
+function nodeTypeName(node: YamlNode): string {
+  if (node.kind === 'scalar') return typeNameOf(toValue(node));
+  if (node.kind === 'mapping') return 'object';
+  return 'list';
 }

@@ -87,36 +87,30 @@ export function* resolve(host: Host, name: string, type: DnsQuery['type'] = 'A')
     if (name === 'localhost') return ['127.0.0.1'];
   }
   const config = parseResolvConf(host.disk.readText('/etc/resolv.conf') ?? '');
-  const servers = config.servers.length > 0 ? config.servers : ['127.0.0.1'];
-  let lastServer = servers[0] ?? '127.0.0.1';
-  let failure: string | undefined;
-  let timedOut = false;
+  let lastServer = '';
   for (const candidate of computeCandidates(name, config)) {
-    let answer: DnsAnswer | undefined;
-    asking: for (let attempt = 0; attempt < config.attempts; attempt++) {
-      for (const server of servers) {
-        lastServer = server;
-        const got = yield* ask(host, server, { name: candidate, type }, config.timeoutMs);
-        if (got.answer === undefined) {
-          failure = got.failure;
-          timedOut = got.timedOut;
-          continue;
-        }
-        if (got.answer.status === 'SERVFAIL' || got.answer.status === 'REFUSED') {
-          failure = 'server misbehaving';
-          timedOut = false;
-          continue;
-        }
-        answer = got.answer;
-        break asking;
-      }
-    }
-    // As Go does: a server that does not answer ends the search; "no such name" goes on to the next domain.
-    if (answer === undefined) throw new DnsError(`lookup ${name} on ${lastServer}:53: ${failure ?? 'server misbehaving'}`, false, timedOut);
-    const values = answer.records.filter((record) => record.type === type).map((record) => record.value);
+    const { server, records } = yield* askServers(host, config, name, { name: candidate, type });
+    lastServer = server;
+    const values = records.filter((record) => record.type === type).map((record) => record.value);
     if (values.length > 0) return values;
   }
   throw new DnsError(`lookup ${name} on ${lastServer}:53: no such host`, true, false);
+}
+
+/** Tries each server in turn. If none answers it throws, which ends the search for `name`, as in Go. */
+function* askServers(host: Host, config: ResolverConfig, name: string, query: Pick<DnsQuery, 'name' | 'type'>) {
+  const servers = config.servers.length > 0 ? config.servers : ['127.0.0.1'];
+  let last = { server: servers[0], failure: 'server misbehaving', timedOut: false };
+  for (let attempt = 0; attempt < config.attempts; attempt++) {
+    for (const server of servers) {
+      const got = yield* ask(host, server, query, config.timeoutMs);
+      if (got.answer === undefined) last = { server, failure: got.failure ?? 'server misbehaving', timedOut: got.timedOut };
+      else if (got.answer.status === 'SERVFAIL' || got.answer.status === 'REFUSED')
+        last = { server, failure: 'server misbehaving', timedOut: false };
+      else return { server, records: got.answer.records };
+    }
+  }
+  throw new DnsError(`lookup ${name} on ${last.server}:53: ${last.failure}`, false, last.timedOut);
 }
 
 function* ask(

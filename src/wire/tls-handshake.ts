@@ -351,9 +351,7 @@ export function* serverHandshake(host: Host, connection: Connection, identity: T
     if (problem !== undefined) problem = `tls: failed to verify certificate: ${problem}`;
   }
   if (problem === undefined) return { ok: true, certificate };
-  let alert = 'bad certificate';
-  if (problem.includes('unknown authority')) alert = 'unknown certificate authority';
-  else if (problem.includes('expired')) alert = 'expired certificate';
+  const alert = alertFor(problem);
   connection.send({ kind: 'tls-alert', text: alert } satisfies TlsMessage, `TLS alert: ${alert}`);
   return { ok: false, problem };
 }
@@ -363,4 +361,11 @@ export function brokenConnection(connection: Connection): NetworkError {
   const error = connection.error;
   if (error === undefined) return new NetworkError('ECONNRESET', 'EOF');
   return new NetworkError(error.code, error.message);
+}
+
+/** The TLS alert that tells the peer why its certificate was rejected. */
+function alertFor(problem: string): string {
+  if (problem.includes('unknown authority')) return 'unknown certificate authority';
+  if (problem.includes('expired')) return 'expired certificate';
+  return 'bad certificate';
 }

@@ -191,10 +191,7 @@ const binding = (kind: string, resource: string, hasActions: boolean) =>
     columns: columns('Name PolicyName ParamRef Age'),
     row: (object, nowMs) => {
       const ref = object.spec?.paramRef;
-      let text: string;
-      if (ref === undefined) text = unset;
-      else if (ref.namespace) text = `${ref.namespace}/${ref.name ?? '*'}`;
-      else text = ref.name ?? '*';
+      const text = paramRefText(ref);
       return [object.metadata.name, object.spec?.policyName ?? '', text, age(object, nowMs)];
     },
   });
@@ -203,3 +200,9 @@ export const validatingAdmissionPolicyKind = policy('ValidatingAdmissionPolicy',
 export const mutatingAdmissionPolicyKind = policy('MutatingAdmissionPolicy', 'mutatingadmissionpolicies', 'mutations');
 export const validatingAdmissionPolicyBindingKind = binding('ValidatingAdmissionPolicyBinding', 'validatingadmissionpolicybindings', true);
 export const mutatingAdmissionPolicyBindingKind = binding('MutatingAdmissionPolicyBinding', 'mutatingadmissionpolicybindings', false);
+
+function paramRefText(ref: ParamRef | undefined): string {
+  if (ref === undefined) return unset;
+  if (ref.namespace) return `${ref.namespace}/${ref.name ?? '*'}`;
+  return ref.name ?? '*';
+}

@@ -4,9 +4,7 @@ import { decodeObject } from '../meta/decode.ts';
 import type { Json, ObjectMeta } from '../meta/object.ts';
 import { formatFieldError, invalid, required, type FieldErrors } from '../validation/field-error.ts';
 import { validateMetadata } from '../validation/metadata.ts';
-import { isList, isObject, own, withField, type JsonObject, type SchemaNode } from './schema-node.ts';
-
-const child = (path: string, name: string): string => (path === '' ? name : `${path}.${name}`);
+import { childPath, isList, isObject, own, withField, type JsonObject, type SchemaNode } from './schema-node.ts';
 
 /** Thrown to stop decoding at an unreadable part. */
 export class UnreadablePart extends Error {}
@@ -22,8 +20,8 @@ export function readEmbedded(value: Json, schema: SchemaNode | undefined, unknow
   let result: JsonObject = value;
   for (const name of Object.keys(value)) {
     const before = value[name] as Json;
-    const after = schema.embedded && !isRoot ? readIdentity(name, before, unknown, child(path, name)) : before;
-    const next = readEmbedded(after, schema.field(name), unknown, child(path, name), false);
+    const after = schema.embedded && !isRoot ? readIdentity(name, before, unknown, childPath(path, name)) : before;
+    const next = readEmbedded(after, schema.field(name), unknown, childPath(path, name), false);
     if (next !== before) result = withField(result, name, next);
   }
   return result;
@@ -37,7 +35,7 @@ function readIdentity(name: string, value: Json, unknown: string[], path: string
   if (name !== 'metadata') return value;
   const metadata = decodeObject<Json>(value, 'meta.v1.ObjectMeta');
   if (metadata.error !== undefined) return refuse(metadata.error);
-  unknown.push(...metadata.strict.map((text) => child(path, /"(.*)"$/.exec(text)?.[1] ?? '')));
+  unknown.push(...metadata.strict.map((text) => childPath(path, /"(.*)"$/.exec(text)?.[1] ?? '')));
   return metadata.object;
 }
 

@@ -10,7 +10,7 @@ import { sameJson } from '../meta/equality.ts';
 import type { Json } from '../meta/object.ts';
 import { formatFieldError, type FieldErrors } from '../validation/field-error.ts';
 import { celTypeOf, toCel } from './cel-values.ts';
-import { isList, isObject, own, type SchemaNode } from './schema-node.ts';
+import { childPath, isList, isObject, oldFieldsOf, own, type SchemaNode } from './schema-node.ts';
 import { oldItems, type Old } from './validate-value.ts';
 
 export interface RuleProblem {
@@ -111,16 +111,10 @@ export function runRules(
     return value.every((item, index) => runRules(item, items, `${path}[${index}]`, run, before?.(item), false));
   }
   if (!isObject(value)) return true;
-  let before: { readonly [key: string]: Json } | undefined;
-  if (old === undefined) before = undefined;
-  else if (isObject(old.value)) before = old.value;
-  else before = {};
+  const before = oldFieldsOf(old);
   return Object.keys(value).every((name) => {
     const inner = node.properties.get(name);
-    let where: string;
-    if (inner === undefined) where = `${path}[${name}]`;
-    else if (path === '') where = name;
-    else where = `${path}.${name}`;
+    const where = inner === undefined ? `${path}[${name}]` : childPath(path, name);
     return runRules(
       value[name] as Json,
       inner ?? node.field(name),
@@ -166,12 +160,7 @@ function runRule(
   const about = ruleText(rule);
   let problem: FieldError | undefined;
   if (result.value === undefined) {
-    let detail: string;
-    if (result.exceeded)
-      detail = `'${result.error}': no further validation rules will be run due to call cost exceeds limit for rule: ${about}`;
-    else if (result.error === 'no such overload')
-      detail = `'${result.error}': call arguments did not match a supported operator, function or macro signature for rule: ${about}`;
-    else detail = `${result.error} evaluating rule: ${about}`;
+    const detail = describeFailure(result, about);
     problem = { type: 'Invalid', field, value: node.type ?? '', detail };
     if (result.exceeded) {
       run.errors.push(problem);
@@ -243,4 +232,12 @@ function failed(
 function joinPath(path: string, below: string): string {
   const joined = below.replace(/\['((?:[^'\\]|\\.)*)'\]/g, (_, name: string) => (/^[A-Za-z_]\w*$/.test(name) ? `.${name}` : `[${name}]`));
   return path === '' ? joined.replace(/^\./, '') : `${path}${joined}`;
+}
+
+function describeFailure(result: { readonly error: string; readonly exceeded?: boolean }, about: string): string {
+  if (result.exceeded)
+    return `'${result.error}': no further validation rules will be run due to call cost exceeds limit for rule: ${about}`;
+  if (result.error === 'no such overload')
+    return `'${result.error}': call arguments did not match a supported operator, function or macro signature for rule: ${about}`;
+  return `${result.error} evaluating rule: ${about}`;
 }

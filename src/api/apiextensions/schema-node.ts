@@ -79,3 +79,12 @@ export function withField(object: JsonObject, key: string, value: Json | undefin
   else Object.defineProperty(copy, key, { value, enumerable: true, configurable: true, writable: true });
   return copy;
 }
+
+/** The fields of an object before an update: none if it had another type, undefined if there is no old value. */
+export function oldFieldsOf(old: { readonly value: Json | undefined } | undefined): JsonObject | undefined {
+  if (old === undefined) return undefined;
+  return isObject(old.value) ? old.value : {};
+}
+
+/** The path of a field, as errors print it: `spec.replicas`. */
+export const childPath = (path: string, name: string): string => (path === '' ? name : `${path}.${name}`);

@@ -37,10 +37,7 @@ export function validateDefinition(definition: CustomResourceDefinition, warn?: 
 function adviseFormats(schema: JSONSchemaProps | boolean | undefined, warn: ((text: string) => void) | undefined): void {
   if (warn === undefined || typeof schema !== 'object') return;
   const { type = '', format = '', properties = {}, items, additionalProperties, allOf = [], anyOf = [], oneOf = [], not } = schema;
-  let isKnown: boolean;
-  if (type === 'integer') isKnown = /^int(32|64)$/.test(format);
-  else if (type === 'number') isKnown = /^(float|double)$/.test(format);
-  else isKnown = !/^(string)?$/.test(type) || isKnownFormat(format);
+  const isKnown = isFormatOfType(format, type);
   if (format !== '' && !isKnown) warn(`unrecognized format ${JSON.stringify(format)}`);
   for (const each of [
     ...Object.values(properties),
@@ -344,4 +341,10 @@ export function validateDefinitionUpdate(next: CustomResourceDefinition, old: Cu
       );
   });
   return errors;
+}
+
+function isFormatOfType(format: string, type: string): boolean {
+  if (type === 'integer') return /^int(32|64)$/.test(format);
+  if (type === 'number') return /^(float|double)$/.test(format);
+  return !/^(string)?$/.test(type) || isKnownFormat(format);
 }

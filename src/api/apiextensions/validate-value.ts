@@ -4,7 +4,7 @@ import { sameJson } from '../meta/equality.ts';
 import type { Json } from '../meta/object.ts';
 import { invalid, notSupported, required, tooLong, tooMany, type FieldErrors } from '../validation/field-error.ts';
 import { fitsFormat, isKnownFormat } from './formats.ts';
-import { isList, isObject, own, type JsonObject, type SchemaNode } from './schema-node.ts';
+import { childPath, isList, isObject, oldFieldsOf, own, type JsonObject, type SchemaNode } from './schema-node.ts';
 
 /** The previous value in an update. Unchanged values are not validated again. */
 export interface Old {
@@ -26,7 +26,6 @@ const fitsType = (value: Json, type: string): boolean => {
 /** Go's text for a nil path. */
 const nilPath = '<nil>';
 const inBody = (path: string): string => (path === '' ? ' in body' : `${path} in body`);
-const child = (path: string, name: string): string => (path === '' ? name : `${path}.${name}`);
 const index = (path: string, at: number): string => `${path}[${at}]`;
 
 /** With `old`, parts that are the same as before are left alone (ratcheting). */
@@ -182,10 +181,7 @@ export function oldItems(schema: SchemaNode, old: Json | undefined): (item: Json
 function checkObject(value: JsonObject, schema: SchemaNode, path: string, errors: FieldErrors, old: Old | undefined): number {
   const { props } = schema;
   let found = 0;
-  let before: { readonly [key: string]: Json } | undefined;
-  if (old === undefined) before = undefined;
-  else if (isObject(old.value)) before = old.value;
-  else before = {};
+  const before = oldFieldsOf(old);
   const count = props.minProperties === undefined && props.maxProperties === undefined ? 0 : Object.keys(value).length;
   if (props.minProperties !== undefined && count < props.minProperties)
     errors.push(invalid(path, count, `${inBody(path)} should have at least ${props.minProperties} properties`));
@@ -197,12 +193,12 @@ function checkObject(value: JsonObject, schema: SchemaNode, path: string, errors
     found += check(
       value[name] as Json,
       schemaOf,
-      child(path, name),
+      childPath(path, name),
       errors,
       before === undefined ? undefined : { value: own(before, name) },
     );
   }
-  for (const name of props.required ?? []) if (own(value, name) === undefined) errors.push(required(child(path, name)));
+  for (const name of props.required ?? []) if (own(value, name) === undefined) errors.push(required(childPath(path, name)));
   return found;
 }
 

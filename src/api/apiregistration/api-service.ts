@@ -1,5 +1,5 @@
 // APIService: which group versions there are, and who serves them: this server, or another one behind a Service.
-import type { APIService } from '../generated/apiregistration-v1.ts';
+import type { APIService, APIServiceCondition } from '../generated/apiregistration-v1.ts';
 import { columns, declareKind, fill, mapField } from '../kind.ts';
 import { isDns1035Label, isDns1123Subdomain } from '../meta/names.ts';
 import type { Unvalidated } from '../meta/object.ts';
@@ -63,10 +63,13 @@ export const apiServiceKind = declareKind<APIService>({
   row: (service, nowMs) => {
     const ref = service.spec?.service;
     const available = service.status?.conditions?.find((condition) => condition.type === 'Available');
-    let cell: string;
-    if (available === undefined) cell = 'Unknown';
-    else if (available.status === 'True') cell = 'True';
-    else cell = `${available.status} (${available.reason ?? ''})`;
+    const cell = availabilityText(available);
     return [service.metadata.name, ref === undefined ? 'Local' : `${ref.namespace ?? ''}/${ref.name ?? ''}`, cell, age(service, nowMs)];
   },
 });
+
+function availabilityText(available: APIServiceCondition | undefined): string {
+  if (available === undefined) return 'Unknown';
+  if (available.status === 'True') return 'True';
+  return `${available.status} (${available.reason ?? ''})`;
+}

@@ -36,12 +36,7 @@ function validateCronJob({ metadata, spec }: CronJob): readonly FieldError[] {
     spec.timeZone !== undefined &&
     (spec.timeZone === '' || spec.timeZone.toLowerCase() === 'local' || !/^[A-Za-z_]+(\/[A-Za-z0-9_+-]+)*$/.test(spec.timeZone))
   ) {
-    let problem: string;
-    if (spec.timeZone === '') problem = 'timeZone must be nil or non-empty string';
-    else if (spec.timeZone.toLowerCase() === 'local')
-      problem = 'timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones';
-    else problem = `unknown time zone ${spec.timeZone}`;
-    errors.push(invalid('spec.timeZone', spec.timeZone, problem));
+    errors.push(invalid('spec.timeZone', spec.timeZone, timeZoneProblem(spec.timeZone)));
   }
   if (!spec.concurrencyPolicy) errors.push(required('spec.concurrencyPolicy'));
   else if (!['Allow', 'Forbid', 'Replace'].includes(spec.concurrencyPolicy))
@@ -91,3 +86,9 @@ export const cronJobKind = declareKind<CronJob>({
     ];
   },
 });
+
+function timeZoneProblem(zone: string): string {
+  if (zone === '') return 'timeZone must be nil or non-empty string';
+  if (zone.toLowerCase() === 'local') return 'timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones';
+  return `unknown time zone ${zone}`;
+}

@@ -253,10 +253,8 @@ class Checker {
     const range = this.known(this.check(expression.range));
     if (name === 'bind') return this.within([[variables[0] as string, range]], () => this.check(steps[0] as Expression));
     if (name === 'optMap' || name === 'optFlatMap') {
-      let inner: types.CelType;
-      if (range.kind === 'optional') inner = range.item;
-      else if (range.kind === 'dyn' || range.kind === 'error') inner = types.dyn;
-      else inner = this.report(expression.at, `found no matching overload for '${name}' applied to '${this.format(range)}'`);
+      const inner =
+        optionalItemOf(range) ?? this.report(expression.at, `found no matching overload for '${name}' applied to '${this.format(range)}'`);
       const type = this.within([[variables[0] as string, inner]], () => this.check(steps[0] as Expression));
       return name === 'optMap' ? types.optionalOf(type) : type;
     }
@@ -270,9 +268,7 @@ class Checker {
         : [[variables[0] as string, range.kind === 'list' ? second : first]];
     return this.within(locals, () => {
       const isMapping = name === 'map' || name === 'transformList' || name === 'transformMap' || name === 'transformMapEntry';
-      let condition: Expression | undefined;
-      if (!isMapping) condition = steps[0];
-      else if (steps.length === 2) condition = steps[0];
+      const condition = !isMapping || steps.length === 2 ? steps[0] : undefined;
       if (condition !== undefined) {
         const type = this.check(condition);
         if (!isAssignable(this.bindings, type, types.bool)) {
@@ -360,4 +356,10 @@ function macroOperator(macro: string, conditionType: string): [operator: string,
   if (macro === 'exists') return ['_||_', `bool, ${conditionType}`];
   const result = macro === 'exists_one' ? 'int' : 'list(dyn)';
   return ['_?_:_', `${conditionType}, ${result}, ${result}`];
+}
+
+/** The type inside an optional; undefined if `type` cannot be an optional. */
+function optionalItemOf(type: types.CelType): types.CelType | undefined {
+  if (type.kind === 'optional') return type.item;
+  return type.kind === 'dyn' || type.kind === 'error' ? types.dyn : undefined;
 }

@@ -190,14 +190,8 @@ const matching = (text: Range, pattern: Range): Range => multiply(scale(add(text
 function replacedSize(text: Range, old: Range, by: Range): Range {
   // The longest result replaces the shortest match by the longest replacement as often as possible. An empty match occurs around every
   // character.
-  let most: { count: number; kept: number };
-  if (old.min === 0) most = { count: text.max + 1, kept: text.max };
-  else if (by.max <= old.min) most = { count: 0, kept: text.max };
-  else most = { count: Math.ceil(text.max / old.min), kept: 0 };
-  let least: { count: number; kept: number };
-  if (old.max === 0) least = { count: text.min + 1, kept: text.min };
-  else if (old.max <= by.min) least = { count: 0, kept: text.min };
-  else least = { count: Math.ceil(text.min / old.max), kept: 0 };
+  const most = longestReplacement(text, old, by);
+  const least = shortestReplacement(text, old, by);
   return add(multiply({ min: least.count, max: most.count }, by), { min: least.kept, max: most.kept });
 }
 
@@ -215,4 +209,17 @@ function containment(name: string, text: Range | undefined): Range {
   const compared = scale(add(bytes, bytes), walk);
   const masked = name === 'containsCIDR' ? add(scale(bytes, walk), one) : fixed(0);
   return add(compared, masked, text === undefined ? fixed(0) : scale(text, walk));
+}
+
+/** How many matches `text.replace(old, by)` replaces and how many characters it keeps, when its result is longest. */
+function longestReplacement(text: Range, old: Range, by: Range): { count: number; kept: number } {
+  if (old.min === 0) return { count: text.max + 1, kept: text.max };
+  if (by.max <= old.min) return { count: 0, kept: text.max };
+  return { count: Math.ceil(text.max / old.min), kept: 0 };
+}
+
+function shortestReplacement(text: Range, old: Range, by: Range): { count: number; kept: number } {
+  if (old.max === 0) return { count: text.min + 1, kept: text.min };
+  if (old.max <= by.min) return { count: 0, kept: text.min };
+  return { count: Math.ceil(text.min / old.max), kept: 0 };
 }

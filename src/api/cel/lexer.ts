@@ -139,10 +139,8 @@ function readQuoted(text: string, at: number, problems: Problem[]): Token | unde
   const isRaw = /r/i.test(prefix);
   const isBytes = /b/i.test(prefix);
   const start = at + prefix.length;
-  let quote: string;
-  if (text.startsWith('"""', start)) quote = '"""';
-  else if (text.startsWith("'''", start)) quote = "'''";
-  else quote = text[start] as string;
+  const mark = text.charAt(start);
+  const quote = text.startsWith(mark.repeat(3), start) ? mark.repeat(3) : mark;
   let out = '';
   const raw: number[] = [];
   let pos = start + quote.length;

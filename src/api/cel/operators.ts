@@ -39,10 +39,7 @@ export function indexed(value: CelValue, index: CelValue, optional: boolean): Ce
     return indexed(value.value, index, true);
   }
   if (value instanceof CelList) {
-    let at;
-    if (index instanceof Uint) at = index.value;
-    else if (typeof index === 'number' && Number.isInteger(index)) at = BigInt(index);
-    else at = index;
+    const at = toListIndex(index);
     if (typeof at !== 'bigint') throw new CelError(`unsupported index type '${runtimeTypeName(typeOfValue(index))}' in list`);
     const found = at < 0n ? undefined : value.items[Number(at)];
     if (optional) return found === undefined ? none : new Optional(found);
@@ -108,3 +105,10 @@ export const operators: Readonly<Record<string, (a: CelValue, b: CelValue) => Ce
     return within.get(item) !== undefined;
   },
 };
+
+/** A uint or a whole double may index a list too. */
+function toListIndex(index: CelValue): CelValue {
+  if (index instanceof Uint) return index.value;
+  if (typeof index === 'number' && Number.isInteger(index)) return BigInt(index);
+  return index;
+}

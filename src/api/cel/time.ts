@@ -12,11 +12,7 @@ export function parseTimestamp(text: string): bigint {
   if (match === null) throw wrong();
   const [year = 0, month = 0, day = 0, hour = 0, minute = 0, sec = 0] = match.slice(1, 7).map(Number);
   if (month < 1 || month > 12 || day < 1 || day > daysIn(year, month) || hour > 23 || minute > 59 || sec > 59) {
-    let part = 'day';
-    if (month < 1 || month > 12) part = 'month';
-    else if (hour > 23) part = 'hour';
-    else if (minute > 59) part = 'minute';
-    else if (sec > 59) part = 'second';
+    const part = partOutOfRange(month, hour, minute, sec);
     throw new CelError(`parsing time ${JSON.stringify(text)}: ${part} out of range`);
   }
   const ms = fromCivil(year, month, day, hour, minute, sec);
@@ -134,4 +130,12 @@ export function formatDuration(nanos: bigint): string {
   const size = nanos < 0n ? -nanos : nanos;
   const rest = size % second;
   return `${nanos < 0n ? '-' : ''}${size / second}${rest === 0n ? '' : `.${String(rest).padStart(9, '0').replace(/0+$/, '')}`}s`;
+}
+
+function partOutOfRange(month: number, hour: number, minute: number, sec: number): string {
+  if (month < 1 || month > 12) return 'month';
+  if (hour > 23) return 'hour';
+  if (minute > 59) return 'minute';
+  if (sec > 59) return 'second';
+  return 'day';
 }

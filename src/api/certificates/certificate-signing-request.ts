@@ -89,10 +89,8 @@ function validateConditions(errors: FieldErrors, conditions: Conditions): void {
     const allowed = (permanentConditions as readonly string[]).includes(type) ? ['True'] : ['False', 'True', 'Unknown'];
     if (!status) errors.push(required(`${field}[${index}].status`));
     else if (!allowed.includes(status)) errors.push(notSupported(`${field}[${index}].status`, status, allowed));
-    let other = '';
-    if (type === 'Approved') other = 'Denied';
-    else if (type === 'Denied') other = 'Approved';
-    if (other !== '' && seen.has(other)) errors.push(invalid(field, type, 'Approved and Denied conditions are mutually exclusive'));
+    if ((type === 'Approved' && seen.has('Denied')) || (type === 'Denied' && seen.has('Approved')))
+      errors.push(invalid(field, type, 'Approved and Denied conditions are mutually exclusive'));
     if (seen.has(type)) errors.push(duplicate(`${field}[${index}].type`, type));
     seen.add(type);
   });

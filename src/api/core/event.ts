@@ -27,14 +27,8 @@ interface EventLine {
 
 function line(event: EventLine, nowMs: number): readonly Json[] {
   const first = translateTimestampSince(event.first ?? event.eventTime, nowMs);
-  let last: string;
-  if (event.series !== undefined) last = translateTimestampSince(event.series.lastObservedTime, nowMs);
-  else if (event.last === undefined) last = first;
-  else last = translateTimestampSince(event.last, nowMs);
-  let count: number;
-  if (event.series !== undefined) count = event.series.count ?? 0;
-  else if ((event.count ?? 0) === 0) count = 1;
-  else count = event.count ?? 1;
+  const last = lastSeenText(event, first, nowMs);
+  const count = event.series === undefined ? event.count || 1 : (event.series.count ?? 0);
   const kind = (event.kind ?? '').toLowerCase();
   return [
     last,
@@ -174,3 +168,9 @@ export const eventsEventKind = declareKind<EventsEvent>({
     );
   },
 });
+
+function lastSeenText(event: EventLine, first: string, nowMs: number): string {
+  if (event.series !== undefined) return translateTimestampSince(event.series.lastObservedTime, nowMs);
+  if (event.last === undefined) return first;
+  return translateTimestampSince(event.last, nowMs);
+}

@@ -49,9 +49,7 @@ function validateToleration(
     );
   if (tolerationSeconds !== undefined && effect !== 'NoExecute')
     errors.push(invalid(`${at}.effect`, effect ?? '', "effect must be 'NoExecute' when `tolerationSeconds` is set"));
-  let problems: readonly string[] = [];
-  if (operator === 'Equal') problems = isValidLabelValue(value);
-  else if (operator === 'Exists' && value !== '') problems = ["value must be empty when `operator` is 'Exists'"];
+  const problems = tolerationValueProblems(operator, value);
   if (problems.length > 0) errors.push(invalid(`${at}.operator`, value, problems.join(';')));
   if (!['Equal', 'Exists', 'Lt', 'Gt'].includes(operator)) errors.push(notSupported(`${at}.operator`, operator, ['Equal', 'Exists']));
   checkOneOf(errors, effect, `${at}.effect`, ['NoSchedule', 'PreferNoSchedule', 'NoExecute']);
@@ -171,4 +169,10 @@ export function validateSpread(errors: FieldErrors, { topologySpreadConstraints:
     });
     validateLabelSelector(errors, labelSelector, `${at}.labelSelector`);
   });
+}
+
+function tolerationValueProblems(operator: string, value: string): readonly string[] {
+  if (operator === 'Equal') return isValidLabelValue(value);
+  if (operator === 'Exists' && value !== '') return ["value must be empty when `operator` is 'Exists'"];
+  return [];
 }

@@ -1,5 +1,6 @@
 // The line of a pod in `kubectl get pods`: printPod of pkg/printers/internalversion.
 import type { ContainerStatus, Pod } from '../generated/core-v1.ts';
+import { findCondition, isConditionTrue } from '../meta/conditions.ts';
 import type { Json } from '../meta/object.ts';
 import { columns } from '../kind.ts';
 import { age, none } from '../printing/cells.ts';
@@ -7,103 +8,78 @@ import { translateTimestampSince } from '../meta/time.ts';
 
 export const podColumns = columns('Name Ready Status Restarts Age', 'IP Node Nominated_Node Readiness_Gates');
 
-/** The later of two RFC 3339 times in UTC; they sort as texts. */
-const later = (a: string | undefined, b: string | undefined): string | undefined => (a === undefined || (b !== undefined && b > a) ? b : a);
-
-const lastFinish = (status: ContainerStatus): string | undefined => status.lastState?.terminated?.finishedAt ?? undefined;
-
-function initReason(status: ContainerStatus, index: number, total: number): string {
-  const { terminated, waiting } = status.state ?? {};
-  if (terminated !== undefined) {
-    if (terminated.reason) return `Init:${terminated.reason}`;
-    return terminated.signal ? `Init:Signal:${terminated.signal}` : `Init:ExitCode:${terminated.exitCode}`;
-  }
-  if (waiting?.reason && waiting.reason !== 'PodInitializing') return `Init:${waiting.reason}`;
-  return `Init:${index}/${total}`;
+/** Why a container is not running; undefined if it runs or nothing is known. */
+function stateReason({ state: { waiting, terminated } = {} }: ContainerStatus): string | undefined {
+  if (waiting?.reason) return waiting.reason;
+  if (terminated === undefined) return undefined;
+  return terminated.reason || (terminated.signal ? `Signal:${terminated.signal}` : `ExitCode:${terminated.exitCode}`);
 }
 
-export interface PodSummary {
-  readonly ready: number;
-  readonly total: number;
-  readonly status: string;
-  readonly restarts: number;
-  readonly lastRestart: string | undefined;
+const isRunningAndReady = (status: ContainerStatus): boolean =>
+  status.ready && status.state?.running !== undefined && stateReason(status) === undefined;
+
+const sidecarNames = ({ spec }: Pod): string[] =>
+  (spec?.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always').map(({ name }) => name);
+
+/** The index of the init container that the pod is waiting for, or -1. */
+function pendingInitIndex(pod: Pod): number {
+  const isDone = ({ name, state, started }: ContainerStatus) =>
+    state?.terminated?.exitCode === 0 || (started === true && sidecarNames(pod).includes(name));
+  return (pod.status?.initContainerStatuses ?? []).findIndex((status) => !isDone(status));
 }
 
-/** The READY, STATUS and RESTARTS columns. */
-function summarizePod(pod: Pod): PodSummary {
-  const { spec, status } = pod;
-  const conditions = status?.conditions ?? [];
-  let reason: string = status?.reason || status?.phase || '';
-  if (conditions.some((condition) => condition.type === 'PodScheduled' && condition.reason === 'SchedulingGated'))
-    reason = 'SchedulingGated';
-  const sidecars = new Set(
-    (spec?.initContainers ?? []).filter((container) => container.restartPolicy === 'Always').map((container) => container.name),
-  );
-  const total = (spec?.containers ?? []).length + sidecars.size;
-  let ready = 0;
-  let restarts = 0;
-  let lastRestart: string | undefined;
-  let sidecarRestarts = 0;
-  let lastSidecarRestart: string | undefined;
-  let initializing = false;
-  const initStatuses = status?.initContainerStatuses ?? [];
-  for (let index = 0; index < initStatuses.length; index++) {
-    const each = initStatuses[index] as ContainerStatus;
-    restarts += each.restartCount ?? 0;
-    lastRestart = later(lastRestart, lastFinish(each));
-    const sidecar = sidecars.has(each.name);
-    if (sidecar) {
-      sidecarRestarts += each.restartCount ?? 0;
-      lastSidecarRestart = later(lastSidecarRestart, lastFinish(each));
-    }
-    if (each.state?.terminated?.exitCode === 0) continue;
-    if (sidecar && each.started === true) {
-      if (each.ready) ready++;
-      continue;
-    }
-    reason = initReason(each, index, (spec?.initContainers ?? []).length);
-    initializing = true;
-    break;
-  }
-  const initialized = conditions.some((condition) => condition.type === 'Initialized' && condition.status === 'True');
-  if (!initializing || initialized) {
-    restarts = sidecarRestarts;
-    lastRestart = lastSidecarRestart;
-    let running = false;
-    for (const each of [...(status?.containerStatuses ?? [])].reverse()) {
-      restarts += each.restartCount ?? 0;
-      lastRestart = later(lastRestart, lastFinish(each));
-      const { waiting, terminated } = each.state ?? {};
-      if (waiting?.reason) reason = waiting.reason;
-      else if (terminated !== undefined)
-        reason = terminated.reason || (terminated.signal ? `Signal:${terminated.signal}` : `ExitCode:${terminated.exitCode}`);
-      else if (each.ready && each.state?.running !== undefined) {
-        running = true;
-        ready++;
-      }
-    }
-    if (reason === 'Completed' && running) {
-      reason = conditions.some((condition) => condition.type === 'Ready' && condition.status === 'True') ? 'Running' : 'NotReady';
-    }
-  }
+/** `Init:0/2` or `Init:Error`; undefined once the init containers are done. */
+function initText(pod: Pod): string | undefined {
+  const index = pendingInitIndex(pod);
+  const pending = pod.status?.initContainerStatuses?.[index];
+  if (pending === undefined) return undefined;
+  const reason = stateReason(pending) ?? 'PodInitializing';
+  return reason === 'PodInitializing' ? `Init:${index}/${pod.spec?.initContainers?.length ?? 0}` : `Init:${reason}`;
+}
+
+/** The STATUS column: `Running`, `CrashLoopBackOff`, `Init:0/2`, `Terminating`... */
+export function podStatusText(pod: Pod): string {
+  const { phase = '', reason, conditions, containerStatuses = [] } = pod.status ?? {};
   if (pod.metadata.deletionTimestamp !== undefined) {
-    if (status?.reason === 'NodeLost') reason = 'Unknown';
-    else if (status?.phase !== 'Succeeded' && status?.phase !== 'Failed') reason = 'Terminating';
+    if (reason === 'NodeLost') return 'Unknown';
+    if (phase !== 'Succeeded' && phase !== 'Failed') return 'Terminating';
   }
-  return { ready, total, status: reason, restarts, lastRestart };
+  const init = initText(pod);
+  if (init !== undefined && !isConditionTrue(conditions, 'Initialized')) return init;
+  const isGated = findCondition(conditions, 'PodScheduled')?.reason === 'SchedulingGated';
+  const text = containerStatuses.map(stateReason).find(Boolean) ?? init ?? (isGated ? 'SchedulingGated' : reason || phase);
+  if (text !== 'Completed' || !containerStatuses.some(isRunningAndReady)) return text;
+  return isConditionTrue(conditions, 'Ready') ? 'Running' : 'NotReady';
+}
+
+/** The numbers of READY and RESTARTS. Ordinary init containers count only while the pod is initializing. */
+function countContainers(pod: Pod) {
+  const { conditions, initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {};
+  const sidecars = sidecarNames(pod);
+  const pendingIndex = pendingInitIndex(pod);
+  const reached = pendingIndex < 0 ? initContainerStatuses : initContainerStatuses.slice(0, pendingIndex + 1);
+  const reachedSidecars = reached.filter(({ name }) => sidecars.includes(name));
+  const readySidecars = reachedSidecars.filter(({ started, ready, state }) => started && ready && state?.terminated?.exitCode !== 0);
+  const isInitializing = pendingIndex >= 0 && !isConditionTrue(conditions, 'Initialized');
+  const counted = isInitializing ? reached : [...reachedSidecars, ...containerStatuses];
+  // RFC 3339 times in UTC sort as texts.
+  const finishTimes = counted.flatMap(({ lastState }) => lastState?.terminated?.finishedAt ?? []).sort();
+  return {
+    ready: readySidecars.length + (isInitializing ? 0 : containerStatuses.filter(isRunningAndReady).length),
+    total: (pod.spec?.containers ?? []).length + sidecars.length,
+    restarts: counted.reduce((sum, { restartCount }) => sum + (restartCount ?? 0), 0),
+    lastRestart: finishTimes.at(-1),
+  };
 }
 
 export function podRow(pod: Pod, nowMs: number): readonly Json[] {
-  const { ready, total, status, restarts, lastRestart } = summarizePod(pod);
+  const { ready, total, restarts, lastRestart } = countContainers(pod);
   const gates = pod.spec?.readinessGates ?? [];
-  const passed = gates.filter((gate) =>
-    (pod.status?.conditions ?? []).some((condition) => condition.type === gate.conditionType && condition.status === 'True'),
-  ).length;
+  const passed = gates.filter((gate) => isConditionTrue(pod.status?.conditions, gate.conditionType)).length;
   return [
     pod.metadata.name,
     `${ready}/${total}`,
-    status,
+    podStatusText(pod),
     restarts !== 0 && lastRestart !== undefined ? `${restarts} (${translateTimestampSince(lastRestart, nowMs)} ago)` : String(restarts),
     age(pod, nowMs),
     pod.status?.podIPs?.[0]?.ip || pod.status?.podIP || none,

@@ -44,9 +44,7 @@ export const componentStatusKind = declareKind<ComponentStatus>({
   columns: columns('Name Status Message Error'),
   row: (component) => {
     const condition = component.conditions?.find((each) => each.type === 'Healthy');
-    let status: 'Unknown' | 'Healthy' | 'Unhealthy' = 'Unknown';
-    if (condition?.status === 'True') status = 'Healthy';
-    else if (condition?.status === 'False') status = 'Unhealthy';
+    const status = { True: 'Healthy', False: 'Unhealthy' }[String(condition?.status)] ?? 'Unknown';
     return [component.metadata.name, status, condition?.message ?? '', condition?.error ?? ''];
   },
 });

@@ -24,11 +24,7 @@ export function decodeUtf8(bytes: readonly number[], lossless = false): string {
   let text = '';
   for (let i = 0; i < bytes.length;) {
     const first = bytes[i] ?? 0;
-    let length = 0;
-    if (first < 0x80) length = 1;
-    else if (first >= 0xc2 && first < 0xe0) length = 2;
-    else if (first >= 0xe0 && first < 0xf0) length = 3;
-    else if (first >= 0xf0 && first < 0xf5) length = 4;
+    const length = utf8SequenceLength(first);
     let code = length === 1 ? first : first & (0x7f >> length);
     let good = length > 0 && i + length <= bytes.length;
     for (let k = 1; good && k < length; k++) {
@@ -121,4 +117,13 @@ export function encodeBase64Url(text: string): string {
 export function decodeBase64Url(text: string): string | undefined {
   const plain = text.replace(/-/g, '+').replace(/_/g, '/');
   return decodeBase64(plain + '='.repeat((4 - (plain.length % 4)) % 4));
+}
+
+/** The number of bytes in the UTF-8 sequence that starts with this byte; 0 if none can start with it. */
+export function utf8SequenceLength(first: number): number {
+  if (first < 0x80) return 1;
+  if (first >= 0xc2 && first < 0xe0) return 2;
+  if (first >= 0xe0 && first < 0xf0) return 3;
+  if (first >= 0xf0 && first < 0xf5) return 4;
+  return 0;
 }

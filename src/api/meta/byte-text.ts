@@ -1,5 +1,6 @@
 // Bytes as text and back without loss: valid UTF-8 reads as itself, every other byte as a lone surrogate U+DC80..U+DCFF (as Python's
 // `surrogateescape` does). So pipes and files can stay text and still carry an archive.
+import { utf8SequenceLength } from './base64.ts';
 
 /** After these first bytes UTF-8 allows fewer second bytes: no overlong forms, no surrogates, nothing above U+10FFFF. */
 const secondByteRanges: Readonly<Record<number, readonly [number, number]>> = {
@@ -12,11 +13,7 @@ const secondByteRanges: Readonly<Record<number, readonly [number, number]>> = {
 /** The length of the whole UTF-8 sequence that begins at `at`; 0 when there is none; -1 when the bytes end within it. */
 function sequenceAt(bytes: Uint8Array, at: number): number {
   const first = bytes[at] as number;
-  let length = 0;
-  if (first < 0x80) length = 1;
-  else if (first >= 0xc2 && first < 0xe0) length = 2;
-  else if (first >= 0xe0 && first < 0xf0) length = 3;
-  else if (first >= 0xf0 && first < 0xf5) length = 4;
+  const length = utf8SequenceLength(first);
   for (let i = 1; i < length; i++) {
     const next = bytes[at + i];
     if (next === undefined) return -1;

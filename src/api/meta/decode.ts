@@ -2,6 +2,7 @@
 // (unknown fields, nulls and zero values that Go leaves out are gone, quantities are canonical). Nothing is copied that does not change.
 import { IdentityCache } from './memoize.ts';
 import { decodeBase64Bytes } from './base64.ts';
+import { jsonKindOf } from './go-value.ts';
 import { canonicalQuantity, quantityFormatProblem, quantityProblem } from './quantity.ts';
 import { definitionOf, type Definition, type Field, type Shape } from './structure.ts';
 import { goTypeFacts } from './structure-facts.ts';
@@ -36,12 +37,6 @@ export function decodeObject<T>(value: unknown, definition: string): Decoded<T> 
 }
 
 const dropped = Symbol('dropped');
-
-function jsonKind(value: unknown): string {
-  if (Array.isArray(value)) return 'array';
-  if (typeof value === 'boolean') return 'bool';
-  return typeof value;
-}
 
 const scalarGoNames: Readonly<Record<string, string>> = {
   string: 'string',
@@ -96,7 +91,7 @@ function fieldAt(place: Place | undefined): { readonly goName: string; readonly 
 
 function wrongType(value: unknown, shape: Shape, place: Place | undefined, pass: Pass): typeof dropped {
   if (pass.error === undefined) {
-    const what = jsonKind(value);
+    const what = jsonKindOf(value);
     const type =
       goTypeFacts[fieldAt(place).fact] !== undefined && shape.kind === 'string' ? goTypeFacts[fieldAt(place).fact] : goTypeName(shape);
     const number = what === 'number' && (shape.kind === 'int32' || shape.kind === 'int64') ? `number ${String(value)}` : what;
@@ -253,7 +248,7 @@ function readValue(value: unknown, shape: Shape, place: Place | undefined, pass:
     case 'int-or-string':
       if (typeof value === 'string' || (typeof value === 'number' && Number.isInteger(value))) return value;
       throw new DecodeProblem(
-        `json: cannot unmarshal ${jsonKind(value)}${typeof value === 'number' ? ` ${value}` : ''} into Go value of type int32`,
+        `json: cannot unmarshal ${jsonKindOf(value)}${typeof value === 'number' ? ` ${value}` : ''} into Go value of type int32`,
       );
     default:
       // The structure calls these any: they are schemas again, or something else (true, a list).
@@ -274,7 +269,7 @@ const schemasInside = new Set(['apiextensions.v1.JSONSchemaProps.items', 'apiext
 function readInteger(value: unknown, shape: Shape, place: Place | undefined, pass: Pass): unknown {
   if (typeof value !== 'number') {
     if (pass.error === undefined && place !== undefined) {
-      pass.error = `json: cannot unmarshal ${jsonKind(value)} into Go struct field ${fieldAt(place).goName} of type ${goTypeName(shape)}`;
+      pass.error = `json: cannot unmarshal ${jsonKindOf(value)} into Go struct field ${fieldAt(place).goName} of type ${goTypeName(shape)}`;
     }
     return dropped;
   }
@@ -344,7 +339,7 @@ function readQuantity(value: unknown): unknown {
 }
 
 function readTime(value: unknown, kind: 'time' | 'micro-time'): unknown {
-  if (typeof value !== 'string') throw new DecodeProblem(`json: cannot unmarshal ${jsonKind(value)} into Go value of type string`);
+  if (typeof value !== 'string') throw new DecodeProblem(`json: cannot unmarshal ${jsonKindOf(value)} into Go value of type string`);
   const ms = parseTime(value);
   if (ms === undefined) throw new DecodeProblem(timeProblem(value, kind));
   if (kind === 'time') return value.length === 20 && value.endsWith('Z') ? value : formatTime(ms);

@@ -22,3 +22,9 @@ export function goNumber(value: number): string {
   const exponent = Number(text.slice(text.indexOf('e') + 1));
   return exponent < -4 || exponent > 5 ? text.replace(/e([+-])(\d)$/, 'e$10$2') : String(value);
 }
+
+/** The name of a JSON value's type in Go's errors: "cannot unmarshal *array* into ...". */
+export function jsonKindOf(value: unknown): string {
+  if (Array.isArray(value)) return 'array';
+  return typeof value === 'boolean' ? 'bool' : typeof value;
+}

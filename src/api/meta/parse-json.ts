@@ -17,15 +17,18 @@ export function parseJson(text: string, reviver?: (name: string, value: unknown)
 function depthOf(text: string): number {
   let depth = 0;
   let deepest = 0;
-  let quoted = false;
   for (let at = 0; at < text.length; at++) {
     const letter = text.charCodeAt(at);
-    if (quoted) {
-      if (letter === 0x5c) at++;
-      else if (letter === 0x22) quoted = false;
-    } else if (letter === 0x22) quoted = true;
+    if (letter === 0x22) at = closingQuoteOf(text, at);
     else if (letter === 0x7b || letter === 0x5b) deepest = Math.max(deepest, ++depth);
     else if (letter === 0x7d || letter === 0x5d) depth--;
   }
   return deepest;
+}
+
+/** The index of the quote that ends the JSON string opened at `start`, or beyond the text if there is none. */
+export function closingQuoteOf(text: string, start: number): number {
+  let at = start + 1;
+  while (at < text.length && text[at] !== '"') at += text[at] === '\\' ? 2 : 1;
+  return at;
 }

@@ -1,25 +1,20 @@
 // Validates addresses and CIDRs (apimachinery/pkg/util/validation/ip.go, ValidateNonSpecialIP).
 import { invalid, type FieldErrors } from '../validation/field-error.ts';
-import { formatIp, maskIp, notAnIp, parseCidr, parseIp } from './ip.ts';
+import { formatIp, maskIp, notAnIp, parseCidr, parseIp, type Cidr } from './ip.ts';
 
 const withoutZeros = (text: string): string => text.replace(/(^|[./])0+(?=\d)/g, '$1');
 
 export function checkIp(errors: FieldErrors, ip: string, field: string): void {
   if (parseIp(ip) !== undefined) return;
   const mapped = /^::ffff:([\d.]+)$/i.exec(ip)?.[1] ?? '';
-  let problem: string;
-  if (parseIp(mapped) !== undefined) problem = 'must not be an IPv4-mapped IPv6 address';
-  else if (parseIp(withoutZeros(ip)) !== undefined) problem = 'must not have leading 0s';
-  else problem = notAnIp;
+  const problem = ipProblem(ip, mapped);
   errors.push(invalid(field, ip, problem));
 }
 
 export function checkCidr(errors: FieldErrors, cidr: string, field: string): void {
   const range = parseCidr(cidr);
   if (range !== undefined && maskIp(range.ip, range.prefix).bits === range.ip.bits) return;
-  let problem = 'must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)';
-  if (range !== undefined) problem = 'must not have bits set beyond the prefix length';
-  else if (parseCidr(withoutZeros(cidr)) !== undefined) problem = 'must not have leading 0s in IP or prefix length';
+  const problem = cidrProblem(cidr, range);
   errors.push(invalid(field, cidr, problem));
 }
 
@@ -45,4 +40,16 @@ function checkSpecialIp(errors: FieldErrors, text: string, field: string): void 
     });
     if (isIn) errors.push(invalid(field, text, `may not be ${words === '' ? `unspecified (${text})` : words}`));
   }
+}
+
+function ipProblem(ip: string, mapped: string): string {
+  if (parseIp(mapped) !== undefined) return 'must not be an IPv4-mapped IPv6 address';
+  if (parseIp(withoutZeros(ip)) !== undefined) return 'must not have leading 0s';
+  return notAnIp;
+}
+
+function cidrProblem(cidr: string, range: Cidr | undefined): string {
+  if (range !== undefined) return 'must not have bits set beyond the prefix length';
+  if (parseCidr(withoutZeros(cidr)) !== undefined) return 'must not have leading 0s in IP or prefix length';
+  return 'must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)';
 }

@@ -295,10 +295,10 @@ class Parser {
     const negated = this.accept('^');
     const ranges: number[] = [];
     const unicode: { pattern: RegExp; negated: boolean }[] = [];
-    let first = true;
-    while (this.pattern[this.at] !== ']' || first) {
+    // A `]` in the first position is a member of the class.
+    const firstAt = this.at;
+    while (this.pattern[this.at] !== ']' || this.at === firstAt) {
       if (this.atEnd) throw new RegexProblem('missing closing ]', this.pattern.slice(start));
-      first = false;
       const name = /^\[:(\^?)(\w+):\]/.exec(this.pattern.slice(this.at));
       if (name !== null) {
         const known = Object.hasOwn(posix, name[2] as string) ? posix[name[2] as string] : undefined;

@@ -184,24 +184,28 @@ class Parser {
   private flowSequence(): YamlNode {
     const start = this.scanner.next().start;
     const items: YamlNode[] = [];
-    for (let first = true; ; first = false) {
-      let token = this.scanner.peek();
-      if (token.type !== 'flow-sequence-end' && !first) {
-        if (token.type !== 'flow-entry') this.fail("did not find expected ',' or ']'", token);
-        this.scanner.next();
-        token = this.scanner.peek();
-      }
-      if (token.type === 'flow-sequence-end') {
-        this.scanner.next();
-        return { kind: 'sequence', start, end: token.end, items, flow: true };
-      }
+    while (this.hasFlowEntry(']', items.length)) {
+      const token = this.scanner.peek();
       if (token.type === 'key') {
         this.scanner.next();
         const pair = this.flowPair(token, 'flow-sequence-end');
         items.push({ kind: 'mapping', start: token.start, end: pair.value.end, entries: [pair], flow: true });
       } else items.push(this.node(false, false));
     }
+    return { kind: 'sequence', start, end: this.scanner.next().end, items, flow: true };
   }
+
+  /** Skips the comma after an entry, and returns whether another entry follows before the closing bracket. */
+  private hasFlowEntry(bracket: ']' | '}', entriesRead: number): boolean {
+    const end = bracket === ']' ? 'flow-sequence-end' : 'flow-mapping-end';
+    const token = this.scanner.peek();
+    if (token.type === end) return false;
+    if (entriesRead === 0) return true;
+    if (token.type !== 'flow-entry') this.fail(`did not find expected ',' or '${bracket}'`, token);
+    this.scanner.next();
+    return this.scanner.peek().type !== end;
+  }
+
   /** After a KEY token: the key's node, and the value if there is one. */
   private flowPair(token: Token, end: 'flow-sequence-end' | 'flow-mapping-end'): { key: YamlNode; value: YamlNode } {
     let next = this.scanner.peek().type;
@@ -217,17 +221,8 @@ class Parser {
   private flowMapping(): YamlNode {
     const start = this.scanner.next().start;
     const entries: { key: YamlNode; value: YamlNode }[] = [];
-    for (let first = true; ; first = false) {
-      let token = this.scanner.peek();
-      if (token.type !== 'flow-mapping-end' && !first) {
-        if (token.type !== 'flow-entry') this.fail("did not find expected ',' or '}'", token);
-        this.scanner.next();
-        token = this.scanner.peek();
-      }
-      if (token.type === 'flow-mapping-end') {
-        this.scanner.next();
-        return { kind: 'mapping', start, end: token.end, entries, flow: true };
-      }
+    while (this.hasFlowEntry('}', entries.length)) {
+      const token = this.scanner.peek();
       if (token.type === 'key') {
         this.scanner.next();
         entries.push(this.flowPair(token, 'flow-mapping-end'));
@@ -238,6 +233,7 @@ class Parser {
         entries.push({ key, value: this.empty(key.end) });
       }
     }
+    return { kind: 'mapping', start, end: this.scanner.next().end, entries, flow: true };
   }
 }
 
@@ -299,10 +295,7 @@ function rejectAliasBomb(root: YamlNode): void {
   // go-yaml names no line here.
   const nowhere: Mark = { index: root.start.index, line: 0, column: 0 };
   const share = 1 - extents.size / size;
-  let allowed: number;
-  if (size <= 400_000) allowed = 0.99;
-  else if (size >= 4_000_000) allowed = 0.1;
-  else allowed = 0.99 - (0.89 * (size - 400_000)) / 3_600_000;
+  const allowed = allowedAliasShare(size);
   if (size - extents.size > 1000 && share > allowed) throw new YamlError('document contains excessive aliasing', nowhere, false);
   if (depth > maxDepth) throw new YamlError(tooDeep, nowhere, false);
 }
@@ -370,3 +363,10 @@ export function splitDocuments(text: string): { readonly text: string; readonly 
 
 /** Like `parseYaml`, for a file that is the same on many machines. Callers share the result and must not change it. */
 export const parseSharedYaml = memoize((text: string) => parseYaml(text), 64);
+
+/** The share of a document's nodes that may come from aliases. It falls as the document grows. */
+function allowedAliasShare(size: number): number {
+  if (size <= 400_000) return 0.99;
+  if (size >= 4_000_000) return 0.1;
+  return 0.99 - (0.89 * (size - 400_000)) / 3_600_000;
+}

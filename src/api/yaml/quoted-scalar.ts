@@ -19,42 +19,48 @@ export function readQuoted(cursor: TextCursor, style: 'single' | 'double'): stri
       cursor.column = 0;
       cursor.fail('found unexpected end of stream');
     }
-    let leadingBlanks = false;
-    while (!cursor.isBlankOrEnd()) {
-      if (style === 'single' && cursor.at() === "'" && cursor.at(1) === "'") {
-        text += "'";
-        cursor.skip(2);
-      } else if (cursor.at() === quote) break;
-      else if (style === 'double' && cursor.at() === '\\' && cursor.isBreak(1)) {
-        cursor.skip();
-        cursor.skipLine();
-        leadingBlanks = true;
-        break;
-      } else if (style === 'double' && cursor.at() === '\\') text += readEscape(cursor);
-      else {
-        text += cursor.at();
-        cursor.skip();
-      }
+    const character = cursor.at();
+    if (style === 'single' && character === "'" && cursor.at(1) === "'") {
+      text += "'";
+      cursor.skip(2);
+    } else if (character === quote) {
+      cursor.skip();
+      return text;
+    } else if (style === 'double' && character === '\\') text += cursor.isBreak(1) ? readEscapedBreak(cursor) : readEscape(cursor);
+    else if (cursor.isBlank() || cursor.isBreak()) text += readFoldedSpace(cursor);
+    else {
+      text += character;
+      cursor.skip();
     }
-    if (cursor.at() === quote) break;
-    let blanks = '';
-    let leadingBreak = '';
-    let trailing = '';
-    while (cursor.isBlank() || cursor.isBreak()) {
-      if (cursor.isBlank()) {
-        if (!leadingBlanks) blanks += cursor.at();
-        cursor.skip();
-      } else if (!leadingBlanks) {
-        blanks = '';
-        leadingBreak = cursor.readLine();
-        leadingBlanks = true;
-      } else trailing += cursor.readLine();
-    }
-    if (leadingBlanks) text += leadingBreak.startsWith('\n') ? trailing || ' ' : leadingBreak + trailing;
-    else text += blanks;
   }
+}
+
+/** Reads white space between two words. Blanks within a line are kept; a single line break becomes a space. */
+export function readFoldedSpace(cursor: TextCursor, indent = 0): string {
+  let blanks = '';
+  for (; cursor.isBlank(); cursor.skip()) blanks += cursor.at();
+  if (!cursor.isBreak()) return blanks;
+  const firstBreak = cursor.readLine();
+  const emptyLines = readEmptyLines(cursor, indent);
+  return firstBreak.startsWith('\n') ? emptyLines || ' ' : firstBreak + emptyLines;
+}
+
+/** Skips to the next word and returns the line breaks on the way. A tab before column `indent` is an error. */
+function readEmptyLines(cursor: TextCursor, indent: number): string {
+  let breaks = '';
+  while (cursor.isBlank() || cursor.isBreak()) {
+    if (cursor.column < indent && cursor.at() === '\t') cursor.fail('found a tab character that violates indentation');
+    if (cursor.isBlank()) cursor.skip();
+    else breaks += cursor.readLine();
+  }
+  return breaks;
+}
+
+/** A backslash at the end of a line joins it to the next without a space. */
+function readEscapedBreak(cursor: TextCursor): string {
   cursor.skip();
-  return text;
+  cursor.skipLine();
+  return readEmptyLines(cursor, 0);
 }
 
 function readEscape(cursor: TextCursor): string {

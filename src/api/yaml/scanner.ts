@@ -1,5 +1,5 @@
 // Cuts YAML text into tokens, as libyaml does, so that its refusals are the ones that kubectl prints.
-import { readQuoted } from './quoted-scalar.ts';
+import { readFoldedSpace, readQuoted } from './quoted-scalar.ts';
 import { TextCursor, type Mark } from './text-cursor.ts';
 import type { TokenType, ScalarStyle, Token } from './token.ts';
 
@@ -323,57 +323,39 @@ export class Scanner extends TextCursor {
     this.push('scalar', start, readQuoted(this, style), style);
   }
 
+  /** `a:b` is one scalar even inside a flow collection, as in go-yaml. */
+  private endsPlainWord(): boolean {
+    if (this.isBlankOrEnd()) return true;
+    const character = this.at();
+    const isInFlow = this.flowLevel > 0;
+    if (character === ':') return this.isBlankOrEnd(1) || (isInFlow && ',?[]{}'.includes(this.at(1)));
+    return isInFlow && (',[]{}'.includes(character) || (character === '?' && this.isBlankOrEnd(1)));
+  }
+
   private fetchPlain(): void {
     this.saveSimpleKey();
     this.simpleKeyAllowed = false;
     const start = this.mark();
     let end = start;
     let text = '';
-    let blanks = '';
-    let leadingBreak = '';
-    let trailing = '';
-    let leadingBlanks = false;
+    // White space belongs to the scalar only if another word follows.
+    let space = '';
     const indent = this.indent + 1;
     for (;;) {
       if (this.column === 0 && (this.text.startsWith('---', this.index) || this.text.startsWith('...', this.index)) && this.isBlankOrEnd(3))
         break;
       if (this.at() === '#') break;
-      while (!this.isBlankOrEnd()) {
-        const c = this.at();
-        if (this.flowLevel > 0 && c === ':' && !this.isBlankOrEnd(1) && !',?[]{}'.includes(this.at(1))) {
-          // `a:b` inside a flow collection is one scalar, as in go-yaml.
-        } else if (c === ':' && (this.isBlankOrEnd(1) || this.flowLevel > 0)) break;
-        else if (
-          this.flowLevel > 0 &&
-          (c === ',' || c === '[' || c === ']' || c === '{' || c === '}' || (c === '?' && this.isBlankOrEnd(1)))
-        )
-          break;
-        if (leadingBlanks) {
-          text += leadingBreak.startsWith('\n') ? trailing || ' ' : leadingBreak + trailing;
-          leadingBreak = '';
-          trailing = '';
-          leadingBlanks = false;
-        } else text += blanks;
-        blanks = '';
-        text += c;
+      while (!this.endsPlainWord()) {
+        text += space + this.at();
+        space = '';
         this.skip();
         end = this.mark();
       }
       if (!(this.isBlank() || this.isBreak())) break;
-      while (this.isBlank() || this.isBreak()) {
-        if (this.isBlank()) {
-          if (leadingBlanks && this.column < indent && this.at() === '\t') this.fail('found a tab character that violates indentation');
-          if (!leadingBlanks) blanks += this.at();
-          this.skip();
-        } else if (!leadingBlanks) {
-          blanks = '';
-          leadingBreak = this.readLine();
-          leadingBlanks = true;
-        } else trailing += this.readLine();
-      }
+      space = readFoldedSpace(this, indent);
       if (this.flowLevel === 0 && this.column < indent) break;
     }
     this.queue.push({ type: 'scalar', start, end, value: text, style: 'plain' });
-    if (leadingBlanks) this.simpleKeyAllowed = true;
+    if (this.line > end.line) this.simpleKeyAllowed = true;
   }
 }

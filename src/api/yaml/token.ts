@@ -7,10 +7,7 @@ export class YamlError extends Error {
   readonly isScanner: boolean;
   /** Line as go-yaml prints it: a parser's line counts from 0, a scanner's from 1, and line 0 is not printed. */
   constructor(problem: string, mark: Mark, isScanner: boolean) {
-    let line: number;
-    if (mark.line === 0) line = 0;
-    else if (isScanner) line = mark.line + 1;
-    else line = mark.line;
+    const line = isScanner && mark.line > 0 ? mark.line + 1 : mark.line;
     super(`yaml: ${line === 0 ? '' : `line ${line}: `}${problem}`);
     this.problem = problem;
     this.mark = mark;

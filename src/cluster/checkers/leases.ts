@@ -1,4 +1,5 @@
 // Checks the guarantees of leader election by Lease. client-go does not fence: a frozen or partitioned holder may believe that it leads
+import type { Lease } from '../../api/generated/coordination-v1.ts';
 // while another one does. Only this holds:
 // 1. Measured by commit times, a lease has one holder. It is not taken over until leaseDurationSeconds after the last renewal, unless it
 // was released.
@@ -13,10 +14,6 @@ import type { Checker } from './checker.ts';
 
 const prefix = '/registry/leases/kube-system/kube-';
 
-interface LeaseValue {
-  readonly spec?: { readonly holderIdentity?: string; readonly leaseDurationSeconds?: number };
-}
-
 export function leaseHasOneHolder(): Checker {
   const leases = new Map<string, { readonly holder: string; readonly renewedMs: number; readonly durationMs: number }>();
   let revision = 0;
@@ -29,7 +26,7 @@ export function leaseHasOneHolder(): Checker {
       revision = data.revision;
       for (const { key, value } of data.changes) {
         if (!key.startsWith(prefix)) continue;
-        const spec = (value as LeaseValue | null)?.spec;
+        const spec = (value as Lease | null)?.spec;
         const before = leases.get(key);
         const holder = spec?.holderIdentity ?? '';
         if (spec === undefined) leases.delete(key);

@@ -119,10 +119,9 @@ export class DiskView implements Disk {
     if (user === undefined || user.uid === 0) return true;
     const { mode, uid = 0, gid = 0 } = this.disk.attributes(path);
     if (mode === undefined) return true;
-    let shift = 0;
-    if (uid === user.uid) shift = 6;
-    else if (gid === user.gid || user.groups.includes(gid)) shift = 3;
-    return ((mode >> shift) & bit) !== 0;
+    if (uid === user.uid) return ((mode >> 6) & bit) !== 0;
+    if (gid === user.gid || user.groups.includes(gid)) return ((mode >> 3) & bit) !== 0;
+    return (mode & bit) !== 0;
   }
   mayRead(path: string): boolean {
     return this.may(4, this.place(path).path);

@@ -279,9 +279,8 @@ export class Containers {
     const record = this.#store.containers.get(id);
     if (record === undefined) return;
     const live = this.#liveOf(id);
-    let reason: 'OOMKilled' | 'Completed' | 'Error' = 'Error';
-    if (live.isOutOfMemory) reason = 'OOMKilled';
-    else if (code === 0) reason = 'Completed';
+    const reasonByCode = code === 0 ? 'Completed' : 'Error';
+    const reason = live.isOutOfMemory ? 'OOMKilled' : reasonByCode;
     if (error !== undefined) live.output.write(record.config.logPath, 'stderr', `${error}\n`);
     live.output.finish(record.config.logPath);
     this.#store.saveContainer({

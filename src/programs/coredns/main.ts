@@ -116,20 +116,7 @@ class NameServer {
 
   *#answer(query: DnsQuery, from: string): Task<DnsAnswer> {
     const outcome = this.#lookUp(query);
-    let answer: DnsAnswer;
-    if (outcome === undefined) answer = yield* this.#forward(query);
-    else if (outcome === 'not-ready') answer = { id: query.id, status: 'SERVFAIL', records: [] };
-    else if (outcome.kind === 'alias' && query.type === 'CNAME')
-      answer = {
-        id: query.id,
-        status: 'NOERROR',
-        records: [{ name: query.name, type: 'CNAME', ttl: 30, value: `${outcome.target.replace(/\.$/, '')}.` }],
-      };
-    else if (outcome.kind === 'alias') {
-      const inner = yield* this.#answer({ ...query, name: outcome.target.replace(/\.$/, '') }, from);
-      answer = { ...inner, id: query.id };
-    } else if (outcome.kind === 'no-such-name') answer = { id: query.id, status: 'NXDOMAIN', records: [] };
-    else answer = { id: query.id, status: 'NOERROR', records: this.#shuffle(outcome.records) };
+    const answer = outcome === undefined ? yield* this.#forward(query) : yield* this.#answerLocally(query, outcome, from);
     this.#host.trace.emit<CorednsEvent>({
       type: 'coredns.answered',
       name: query.name,
@@ -170,6 +157,20 @@ class NameServer {
       ];
     }
     return shuffled;
+  }
+
+  *#answerLocally(
+    query: DnsQuery,
+    outcome: NonNullable<ReturnType<typeof answerFromCluster>> | 'not-ready',
+    from: string,
+  ): Task<DnsAnswer> {
+    const { id, name } = query;
+    if (outcome === 'not-ready') return { id, status: 'SERVFAIL', records: [] };
+    if (outcome.kind === 'no-such-name') return { id, status: 'NXDOMAIN', records: [] };
+    if (outcome.kind !== 'alias') return { id, status: 'NOERROR', records: this.#shuffle(outcome.records) };
+    const target = outcome.target.replace(/\.$/, '');
+    if (query.type === 'CNAME') return { id, status: 'NOERROR', records: [{ name, type: 'CNAME', ttl: 30, value: `${target}.` }] };
+    return { ...(yield* this.#answer({ ...query, name: target }, from)), id };
   }
 
   *#forward(query: DnsQuery): Task<DnsAnswer> {

@@ -15,11 +15,7 @@ export function* handleHealth(server: EtcdServer, request: HttpRequest): Task<Ht
     case '/health': {
       const serializable = request.query.some(([name, value]) => name === 'serializable' && value === 'true');
       const [alarm] = server.state.alarms;
-      let reason: string;
-      if (alarm !== undefined) reason = `ALARM ${alarm.alarm}`;
-      else if (server.leader === '' && !serializable) reason = 'RAFT NO LEADER';
-      else if (serializable) reason = '';
-      else reason = yield* readProblem(server);
+      const reason = alarm === undefined ? yield* consensusProblem(server, serializable) : `ALARM ${alarm.alarm}`;
       const headers = { 'content-type': 'application/json' };
       if (reason !== '') return { status: 503, headers, body: `{"health":"false","reason":${JSON.stringify(reason)}}` };
       return { status: 200, headers, body: '{"health":"true","reason":""}' };
@@ -55,4 +51,10 @@ function* readProblem(server: EtcdServer): Task<string> {
     if (!(error instanceof EtcdError)) throw error;
     return error.message;
   }
+}
+
+/** Returns '' if the member is healthy. A serializable check needs no leader. */
+function* consensusProblem(server: EtcdServer, serializable: boolean): Task<string> {
+  if (serializable) return '';
+  return server.leader === '' ? 'RAFT NO LEADER' : yield* readProblem(server);
 }

@@ -9,9 +9,7 @@ export const updateDemo: Program = {
       host,
       [80],
       ({ path }) => {
-        let text: string | undefined;
-        if (path === '/data.json') text = `{\n  "image": "${picture}"\n}\n`;
-        else if (path === `/${picture}`) text = picture;
+        const text = fileAt(path, picture);
         return text === undefined
           ? { status: 404, headers: { 'content-type': 'text/plain' }, body: '404 page not found\n' }
           : { status: 200, headers: { 'content-type': path === '/data.json' ? 'application/json' : 'image/jpeg' }, body: text };
@@ -19,3 +17,9 @@ export const updateDemo: Program = {
       () => {},
     ),
 };
+
+function fileAt(path: string, picture: string): string | undefined {
+  if (path === '/data.json') return `{\n  "image": "${picture}"\n}\n`;
+  if (path === `/${picture}`) return picture;
+  return undefined;
+}

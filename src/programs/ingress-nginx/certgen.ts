@@ -1,8 +1,8 @@
 // kube-webhook-certgen: `create` keeps a certificate authority and a pair that it signed in a secret, `patch` tells a webhook's
 // configuration to trust it.
+import type { WebhookConfiguration } from '../../api/admissionregistration/types.ts';
 import type { Secret } from '../../api/generated/core-v1.ts';
 import { encodeBase64 } from '../../api/meta/base64.ts';
-import type { ApiObject } from '../../api/meta/object.ts';
 import { formatTime } from '../../api/meta/time.ts';
 import { ApiError, isNotFound } from '../../client/api-error.ts';
 import type { ApiClient } from '../../client/contract.ts';
@@ -14,9 +14,6 @@ import { NetworkError } from '../../kernel/network/network-error.ts';
 import type { Task } from '../../kernel/task.ts';
 import { encodeCertificate, encodePrivateKey, issueCertificate } from '../../wire/tls-handshake.ts';
 import { imageProgram } from '../images/image-content.ts';
-interface WebhookConfiguration extends ApiObject {
-  readonly webhooks?: readonly { readonly name: string; readonly clientConfig: object }[];
-}
 
 const secrets = { group: '', version: 'v1', resource: 'secrets' };
 const hundredYearsMs = 36_500 * 86_400_000;
@@ -92,7 +89,7 @@ function* patch(client: ApiClient, flags: Flags, log: Log): Task<void> {
       clientConfig: { ...webhook.clientConfig, caBundle },
       ...(failurePolicy === undefined ? {} : { failurePolicy }),
     }));
-    yield* client.update<WebhookConfiguration>(ref, '', { ...configuration, webhooks });
+    yield* client.update(ref, '', { ...configuration, webhooks });
   }
   log('info', 'Patched hook(s)');
 }

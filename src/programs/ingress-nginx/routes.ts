@@ -52,9 +52,7 @@ function matchesPath({ path, pathType, annotations }: Route, asked: string): boo
 export function findRoute(routes: readonly Route[], host: string, path: string): Route | undefined {
   const name = host.replace(/:\d+$/, '');
   const rank = (route: Route): number => {
-    let ofHost = 2;
-    if (route.host === '') ofHost = 0;
-    else if (route.host.startsWith('*.')) ofHost = 1;
+    const ofHost = hostRank(route);
     return ofHost * 1e6 + route.path.length * 2 + (route.pathType === 'Exact' ? 1 : 0);
   };
   let best: Route | undefined;
@@ -85,4 +83,11 @@ export function findClash(ingress: Ingress, others: readonly Ingress[]): string 
       return `host "${route.host}" and path "${route.path}" is already defined in ingress ${clash.ingress}`;
   }
   return undefined;
+}
+
+/** An exact host wins over a wildcard, and a wildcard over no host. */
+function hostRank(route: Route): number {
+  if (route.host === '') return 0;
+  if (route.host.startsWith('*.')) return 1;
+  return 2;
 }

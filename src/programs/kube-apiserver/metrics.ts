@@ -51,14 +51,8 @@ function requestFamilies({ answered }: Pipeline): readonly Family[] {
     const [verb = '', group = '', version = '', resource = '', subresource = '', code = '', collection = '', how = '', dryRun = ''] =
       key.split('\n');
     if (resource === '' && !counted.test(subresource)) continue;
-    let scope: string;
-    if (resource === '') scope = '';
-    else if (verb === 'create' || collection === '') scope = 'resource';
-    else scope = collection;
-    let verbLabel: string;
-    if (connecting.has(subresource)) verbLabel = 'CONNECT';
-    else if (how === 'apply') verbLabel = 'APPLY';
-    else verbLabel = verbs[verb] ?? verb.toUpperCase();
+    const scope = scopeLabelOf(resource, verb, collection);
+    const verbLabel = verbLabelOf(verb, subresource, how);
     const about = [resource === '' ? '' : 'apiserver', dryRun, group, resource, scope, subresource, verbLabel, version].join('\n');
     total.add(`${code}\n${about}`, countUpTo(Infinity, measured.counts));
     // Streams are excluded from the latency histogram.
@@ -187,4 +181,16 @@ function etcdFamily({ answered }: EtcdClient, table: ResourceTable): Family {
     '[ALPHA] How long etcd took, in seconds, by what was done with which resource.',
     seconds.samples(latencyBounds.length, ['group', 'operation', 'resource']),
   );
+}
+
+function scopeLabelOf(resource: string, verb: string, collection: string): string {
+  if (resource === '') return '';
+  if (verb === 'create' || collection === '') return 'resource';
+  return collection;
+}
+
+function verbLabelOf(verb: string, subresource: string, how: string | undefined): string {
+  if (connecting.has(subresource)) return 'CONNECT';
+  if (how === 'apply') return 'APPLY';
+  return verbs[verb] ?? verb.toUpperCase();
 }

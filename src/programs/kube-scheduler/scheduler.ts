@@ -185,10 +185,7 @@ export class Scheduler {
     const status = info.pod.status;
     const before = status?.conditions?.find(({ type }) => type === 'PodScheduled');
     const sameCondition = before?.status === 'False' && before.reason === 'Unschedulable' && before.message === message;
-    let nominated: string;
-    if (preemption.node !== '') nominated = preemption.node;
-    else if (preemption.clearNomination) nominated = '';
-    else nominated = status?.nominatedNodeName ?? '';
+    const nominated = preemption.node || (preemption.clearNomination ? '' : (status?.nominatedNodeName ?? ''));
     if (sameCondition && nominated === (status?.nominatedNodeName ?? '')) return;
     const condition: PodCondition = {
       type: 'PodScheduled',

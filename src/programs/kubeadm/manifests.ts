@@ -196,11 +196,7 @@ function manifest(component: Component, machine: MachineIdentity): object {
     timeoutSeconds: 15,
     ...more,
   });
-  let annotation;
-  if (component.name === 'etcd') annotation = { 'kubeadm.kubernetes.io/etcd.advertise-client-urls': `https://${machine.address}:2379` };
-  else if (component.name === 'kube-apiserver')
-    annotation = { 'kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint': `${machine.address}:6443` };
-  else annotation = undefined;
+  const annotation = advertiseAnnotation(component, machine);
   return {
     apiVersion: 'v1',
     kind: 'Pod',
@@ -244,4 +240,12 @@ function volumeName(path: string): string {
   if (path === '/var/lib/etcd') return 'etcd-data';
   if (path === `${pki}/etcd`) return 'etcd-certs';
   return path === pki ? 'k8s-certs' : 'kubeconfig';
+}
+
+/** kubeadm finds etcd members and API servers by these annotations of their mirror pods. */
+function advertiseAnnotation(component: Component, machine: MachineIdentity) {
+  if (component.name === 'etcd') return { 'kubeadm.kubernetes.io/etcd.advertise-client-urls': `https://${machine.address}:2379` };
+  if (component.name === 'kube-apiserver')
+    return { 'kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint': `${machine.address}:6443` };
+  return undefined;
 }

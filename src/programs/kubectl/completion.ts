@@ -46,11 +46,7 @@ function flagOf(spec: FlagSpec): TreeFlag {
 }
 
 function wordOf(command: Command, path: readonly string[]): TreeWord {
-  let takes: 'context' | 'node' | 'none' | 'pod' | 'resource' = 'resource';
-  if (takesPod.has(command.name)) takes = 'pod';
-  else if (takesNode.has(command.name)) takes = 'node';
-  else if (takesContext.has(command.name)) takes = 'context';
-  else if (takesNothing.has(command.name) || path[0] === 'create' || path[0] === 'config') takes = 'none';
+  const takes = argumentKindOf(command, path);
   const words = (command.commands ?? []).filter((each) => each.hidden !== true).map((each) => wordOf(each, [...path, command.name]));
   return {
     word: command.name,
@@ -67,4 +63,12 @@ export function completionTree(): { readonly words: readonly TreeWord[]; readonl
     words: (rootCommand.commands ?? []).filter((each) => each.hidden !== true).map((each) => wordOf(each, [])),
     flags: globalFlags.map(flagOf),
   };
+}
+
+function argumentKindOf(command: Command, path: readonly string[]) {
+  if (takesPod.has(command.name)) return 'pod';
+  if (takesNode.has(command.name)) return 'node';
+  if (takesContext.has(command.name)) return 'context';
+  if (takesNothing.has(command.name) || path[0] === 'create' || path[0] === 'config') return 'none';
+  return 'resource';
 }

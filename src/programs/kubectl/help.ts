@@ -26,12 +26,7 @@ function flagsText(flags: readonly FlagSpec[]): string {
   return [...flags]
     .sort((a, b) => (a.name < b.name ? -1 : 1))
     .map((spec) => {
-      let value: string;
-      if (spec.type === 'bool') value = spec.value ?? 'false';
-      else if (spec.type === 'int' || spec.type === 'int64') value = spec.value ?? '0';
-      else if (spec.type === 'duration') value = spec.value ?? '0s';
-      else if (spec.type === 'strings' || spec.type === 'array') value = `[${spec.value ?? ''}]`;
-      else value = `'${spec.value ?? ''}'`;
+      const value = defaultText(spec);
       return `    ${spec.short === undefined || spec.short === '' ? '' : `-${spec.short}, `}--${spec.name}=${value}:\n\t${spec.usage}\n`;
     })
     .join('\n');
@@ -53,4 +48,12 @@ function rootHelp(root: Command): string {
 
 export function optionsText(): string {
   return `The following options can be passed to any command:\n\n${flagsText(globalFlags)}`;
+}
+
+function defaultText(spec: FlagSpec): string {
+  if (spec.type === 'bool') return spec.value ?? 'false';
+  if (spec.type === 'int' || spec.type === 'int64') return spec.value ?? '0';
+  if (spec.type === 'duration') return spec.value ?? '0s';
+  if (spec.type === 'strings' || spec.type === 'array') return `[${spec.value ?? ''}]`;
+  return `'${spec.value ?? ''}'`;
 }

@@ -1,5 +1,5 @@
 // The kubeconfig file: reading it as client-go's clientcmd does, and writing it back for `kubectl config`.
-import { definedFields, omitEmpty } from '../../api/meta/defined-fields.ts';
+import { definedFields, nonEmpty, omitEmpty } from '../../api/meta/defined-fields.ts';
 import { packageVersion } from '../images/releases.ts';
 import { decodeBase64 } from '../../api/meta/base64.ts';
 import { parseYaml, YamlError } from '../../api/yaml/parse-yaml.ts';
@@ -56,10 +56,8 @@ export interface Target {
 export function readKubeconfig(host: Pick<Host, 'env' | 'disk'>, flags: ParsedFlags, editing = false): KubeconfigFile {
   const explicit = flags.changed('kubeconfig') && flags.string('kubeconfig') !== '';
   const fromEnv = (host.env['KUBECONFIG'] ?? '').split(':').filter((each) => each !== '');
-  let paths: string[];
-  if (explicit) paths = [flags.string('kubeconfig')];
-  else if (fromEnv.length > 0) paths = [...new Set(fromEnv)];
-  else paths = [`${host.env['HOME'] ?? '/root'}/.kube/config`];
+  const defaultPaths = fromEnv.length > 0 ? [...new Set(fromEnv)] : [`${host.env['HOME'] ?? '/root'}/.kube/config`];
+  const paths = explicit ? [flags.string('kubeconfig')] : defaultPaths;
   const sources: { path: string; document: Fields }[] = [];
   for (const path of paths) {
     const text = host.disk.readText(absolutePath(host, path));
@@ -281,9 +279,7 @@ export function resolveTarget(host: Pick<Host, 'env' | 'disk'>, flags: ParsedFla
   const inPod = file.exists ? undefined : inClusterTarget(host);
   const token = given('token') || text(user['token']);
   const asUser = given('as') || text(user['as']);
-  let asGroups: readonly string[] = [];
-  if (flags.list('as-group').length > 0) asGroups = flags.list('as-group');
-  else if (Array.isArray(user['as-groups'])) asGroups = user['as-groups'] as string[];
+  const asGroups = nonEmpty(flags.list('as-group')) ?? (Array.isArray(user['as-groups']) ? (user['as-groups'] as string[]) : []);
   const extra: Record<string, string[]> = {};
   for (const pair of flags.list('as-user-extra')) (extra[pair.slice(0, pair.indexOf('='))] ??= []).push(pair.slice(pair.indexOf('=') + 1));
   if (asUser === '' && (asGroups.length > 0 || flags.string('as-uid') !== '' || Object.keys(extra).length > 0))

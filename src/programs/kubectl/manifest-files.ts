@@ -1,5 +1,7 @@
 // Reads the objects that -f and -k name: files, folders, standard input and kustomizations.
+import { jsonKindOf } from '../../api/meta/go-value.ts';
 import { jsonProblem } from '../../api/meta/json-problem.ts';
+import { closingQuoteOf } from '../../api/meta/parse-json.ts';
 import { parseYaml, splitDocuments, YamlError } from '../../api/yaml/parse-yaml.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { Info } from './builder.ts';
@@ -181,13 +183,9 @@ function jsonValues(text: string): Any[] | undefined {
   const values: Any[] = [];
   let depth = 0;
   let start = 0;
-  let quoted = false;
   for (let at = 0; at < text.length; at++) {
     const c = text[at];
-    if (quoted) {
-      if (c === '\\') at++;
-      else if (c === '"') quoted = false;
-    } else if (c === '"') quoted = true;
+    if (c === '"') at = closingQuoteOf(text, at);
     else if (c === '{' || c === '[') {
       if (depth++ === 0) start = at;
     } else if (c === '}' || c === ']') {
@@ -231,10 +229,7 @@ function* toInfo(k: Kubectl, value: Any, source: string, options: FileOptions): 
     );
   }
   if (!isMap) {
-    let type: 'number' | 'bool' | 'string' | 'array' = 'number';
-    if (Array.isArray(value)) type = 'array';
-    else if (typeof value === 'string') type = 'string';
-    else if (typeof value === 'boolean') type = 'bool';
+    const type = value === null ? 'number' : jsonKindOf(value);
     const problem =
       `couldn't get version/kind; json parse error: json: cannot unmarshal ${type} into Go value of type ` +
       'struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }';
@@ -253,10 +248,7 @@ function* toInfo(k: Kubectl, value: Any, source: string, options: FileOptions): 
   for (const field of ['labels', 'annotations']) {
     const wrong = Object.values(value.metadata?.[field] ?? {}).find((each) => typeof each !== 'string' && each !== null);
     if (wrong === undefined) continue;
-    let type: string;
-    if (Array.isArray(wrong)) type = 'array';
-    else if (typeof wrong === 'boolean') type = 'bool';
-    else type = typeof wrong;
+    const type = jsonKindOf(wrong);
     throw new CommandError(
       `unable to decode ${quote(source)}: json: cannot unmarshal ${type} into Go struct field ObjectMeta.metadata.${field} of type string`,
     );

@@ -1,6 +1,7 @@
 // The kubelet's own certificate: how it gets the first one with a bootstrap token, and the next before the present one expires. As the
 // client certificate manager of the real kubelet with rotateCertificates: requests to kubernetes.io/kube-apiserver-client-kubelet, the
 // newest pair in kubelet-client-current.pem.
+import type { CertificateSigningRequest } from '../../api/generated/certificates-v1.ts';
 import { decodeBase64, encodeBase64 } from '../../api/meta/base64.ts';
 import type { ApiObject } from '../../api/meta/object.ts';
 import { formatTime } from '../../api/meta/time.ts';
@@ -21,13 +22,6 @@ const requestsRef: ResourceRef = { group: 'certificates.k8s.io', version: 'v1', 
 const checkEveryMs = 60_000;
 const exitAfterMs = 300_000;
 
-type SigningRequest = ApiObject & {
-  readonly status?: {
-    readonly certificate?: string;
-    readonly conditions?: readonly { readonly type: string; readonly message?: string }[];
-  };
-};
-
 /**
  * Makes a request for this node's client certificate and waits for it. Throws ApiError and NetworkError; a denied request is a plain
  * Error.
@@ -46,7 +40,7 @@ function* requestCertificate(host: Host, api: ApiClient, nodeName: string): Task
     },
   } as unknown as ApiObject);
   for (;;) {
-    const request = yield* api.get<SigningRequest>(requestsRef, '', created.metadata.name);
+    const request = yield* api.get<CertificateSigningRequest>(requestsRef, '', created.metadata.name);
     const certificate = decodeCertificates(decodeBase64(request.status?.certificate ?? '') ?? '')[0];
     if (certificate !== undefined) return { certificate, privateKey };
     const refused = request.status?.conditions?.find((each) => each.type === 'Denied' || each.type === 'Failed');

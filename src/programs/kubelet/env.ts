@@ -1,6 +1,6 @@
 // Environment variables of a container: its own, those of ConfigMaps, Secrets and fields, and those of Services.
 import { memoizeByIdentity } from '../../api/meta/memoize.ts';
-import type { Container, Pod, Service } from '../../api/generated/core-v1.ts';
+import type { ConfigMap, Container, Pod, Service } from '../../api/generated/core-v1.ts';
 import { decodeBase64Bytes, decodeUtf8 } from '../../api/meta/base64.ts';
 import type { ApiObject } from '../../api/meta/object.ts';
 import { milliValue, wholeValue } from '../../api/meta/quantity.ts';
@@ -167,10 +167,7 @@ export function resourceField(
 
 /** Data of a ConfigMap or Secret object as text. */
 export function dataOf(object: ApiObject): Readonly<Record<string, string>> {
-  const { data, binaryData } = object as ApiObject & {
-    readonly data?: Readonly<Record<string, string>>;
-    readonly binaryData?: Readonly<Record<string, string>>;
-  };
+  const { data, binaryData } = object as ConfigMap;
   if (object.kind !== 'Secret') return { ...data, ...decodeAll(binaryData) };
   return decodeAll(data);
 }

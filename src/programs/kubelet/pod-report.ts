@@ -148,9 +148,7 @@ export class PodReport {
     this.#status = status;
     const { pod, uid, source } = this.#subject;
     const containers = (status.containerStatuses ?? []).map((each) => {
-      let state: 'running' | 'terminated' | 'waiting' = 'waiting';
-      if (each.state.running !== undefined) state = 'running';
-      else if (each.state.terminated !== undefined) state = 'terminated';
+      const state = (['running', 'terminated'] as const).find((name) => each.state[name] !== undefined) ?? 'waiting';
       return {
         name: each.name,
         state,

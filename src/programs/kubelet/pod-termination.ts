@@ -1,5 +1,5 @@
 // How the containers of one pod are ended: preStop hook, SIGTERM, the grace period, SIGKILL; sidecars after the containers they serve.
-import type { Pod } from '../../api/generated/core-v1.ts';
+import type { Container, Pod } from '../../api/generated/core-v1.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { ContainerToKill } from './actions.ts';
 import type { KubeletEvent } from './events.ts';
@@ -36,9 +36,7 @@ export class PodTermination {
 
   #grace(kill: ContainerToKill): number {
     const container = containerNamed(this.#target.pod, kill.name);
-    let own: number | undefined;
-    if (kill.reason === 'liveness') own = container?.livenessProbe?.terminationGracePeriodSeconds;
-    else if (kill.reason === 'startup') own = container?.startupProbe?.terminationGracePeriodSeconds;
+    const own = probeGraceSeconds(container, kill);
     return own ?? this.graceSeconds ?? this.#target.pod.spec.terminationGracePeriodSeconds ?? 30;
   }
 
@@ -122,4 +120,11 @@ export class PodTermination {
       if (!(error instanceof RuntimeFailure)) throw error;
     }
   }
+}
+
+/** A failed probe may have a grace period of its own. */
+function probeGraceSeconds(container: Container | undefined, kill: Pick<ContainerToKill, 'reason'>): number | undefined {
+  if (kill.reason === 'liveness') return container?.livenessProbe?.terminationGracePeriodSeconds;
+  if (kill.reason === 'startup') return container?.startupProbe?.terminationGracePeriodSeconds;
+  return undefined;
 }

@@ -1,4 +1,5 @@
 // MetalLB's controller: gives services of type LoadBalancer an address of a pool, and maintains the secrets for its speakers and webhooks.
+import type { WebhookConfiguration } from '../../api/admissionregistration/types.ts';
 import type { Service } from '../../api/generated/core-v1.ts';
 import { encodeBase64 } from '../../api/meta/base64.ts';
 import type { ApiObject } from '../../api/meta/object.ts';
@@ -19,9 +20,6 @@ import type { KeyPair } from '../../wire/tls.ts';
 import { serveTasks } from '../images/http-app.ts';
 import { imageProgram } from '../images/image-content.ts';
 import { allocate, type IpAddressPool, parseRange, poolOf } from './pools.ts';
-interface WebhookConfiguration extends ApiObject {
-  readonly webhooks?: readonly { readonly clientConfig: { readonly caBundle?: string } }[];
-}
 
 export const core = (resource: string) => ({ group: '', version: 'v1', resource });
 export const metallb = (resource: string) => ({ group: 'metallb.io', version: 'v1beta1', resource });

@@ -179,10 +179,8 @@ function tableOf(items: readonly Metrics[], request: HttpRequest): object {
       const usage =
         each.usage ??
         (each.containers ?? []).map((container) => container.usage).reduce<Readonly<Record<string, string>>>(addResources, {});
-      let object;
-      if (include === 'None') object = null;
-      else if (include === 'Object') object = each;
-      else object = { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata: each.metadata };
+      const partial = include === 'None' ? null : { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata: each.metadata };
+      const object = include === 'Object' ? each : partial;
       return {
         cells: [(each.metadata as { readonly name: string }).name, usage['cpu'] ?? '0', usage['memory'] ?? '0', each.window],
         object,

@@ -67,10 +67,8 @@ class Server {
     const nodes = startInformer<Node>(host, client, { group: '', version: 'v1', resource: 'nodes' }, { onError });
     const pods = startInformer<Pod>(host, client, { group: '', version: 'v1', resource: 'pods' }, { onError });
     yield* waitForSync(nodes, pods);
-    let trust;
-    if (flags.insecureTls) trust = undefined;
-    else if (flags.certificateAuthority === '') trust = tls.trust;
-    else trust = loadCertificates(host, flags.certificateAuthority);
+    const loadTrust = () => (flags.certificateAuthority === '' ? tls.trust : loadCertificates(host, flags.certificateAuthority));
+    const trust = flags.insecureTls ? undefined : loadTrust();
     host.tasks.spawn(
       'scrape',
       this.scrapeForEver(new Scraper(host, flags, nodes, trust, tokenFile), () => nodes.list().length),
@@ -145,9 +143,7 @@ class Server {
     if (document !== undefined) return document;
     const asked = readPath(request.path);
     if (asked === undefined) return failure(404, 'NotFound', 'the server could not find the requested resource');
-    let verb = 'get';
-    if (request.method !== 'GET') verb = request.method.toLowerCase();
-    else if (asked.name === '') verb = 'list';
+    const verb = request.method === 'GET' && asked.name === '' ? 'list' : request.method.toLowerCase();
     const refusal = yield* access.refusal(user, { ...asked, group: 'metrics.k8s.io', version: 'v1beta1', verb });
     if (refusal !== undefined) {
       const { resource, name } = asked;
@@ -167,9 +163,9 @@ class Server {
     const which = /^\/(healthz|livez|readyz)(?:\/|$)/.exec(path)?.[1];
     if (which === undefined) return undefined;
     const headers = { 'content-type': 'text/plain; charset=utf-8' };
-    let problem: string | undefined;
-    if (which === 'readyz') problem = this.store.isReady ? undefined : 'metric-storage-ready';
-    else if (this.host.clock.nowMs() - this.lastRoundMs > this.flags.resolutionMs * 1.5) problem = 'metric-collection-timely';
+    const isTimely = this.host.clock.nowMs() - this.lastRoundMs <= this.flags.resolutionMs * 1.5;
+    const [check, hasPassed] = which === 'readyz' ? ['metric-storage-ready', this.store.isReady] : ['metric-collection-timely', isTimely];
+    const problem = hasPassed ? undefined : check;
     return problem === undefined
       ? { status: 200, headers, body: 'ok' }
       : { status: 500, headers, body: `[+]ping ok\n[-]${problem} failed: reason withheld\n${which} check failed\n` };

@@ -122,10 +122,8 @@ export class OpenApi {
       body,
     });
     if (path === '/openapi/v3') return respond(openApiV3Index([{ group, version }], (name) => this.document(name)?.hash ?? ''));
-    let document;
-    if (path === '/openapi/v2') document = this.document('v2');
-    else if (path.startsWith('/openapi/v3/')) document = this.document(path.slice('/openapi/v3/'.length));
-    else document = undefined;
+    if (path !== '/openapi/v2' && !path.startsWith('/openapi/v3/')) return undefined;
+    const document = this.document(path.replace(/^\/openapi\/(v3\/)?/, ''));
     if (document === undefined) return undefined;
     const response = respond(document.content);
     if (path !== '/openapi/v2') return serveHashed(request, path, document.hash, this.madeMs, nowMs, response);

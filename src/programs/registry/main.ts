@@ -95,9 +95,8 @@ function answer(host: Host, request: HttpRequest, pulls: PullCounter, remote: st
   }
   const known = host.disk.list(`${registryFolder}/${full}`).length > 0 || (isOpen && isKnownRepository(full));
   // Docker Hub does not tell a repository that is missing from one that is private.
-  let status = 404;
-  if (image !== undefined) status = 200;
-  else if (!known && site === 'docker.io') status = 401;
+  const statusIfMissing = !known && site === 'docker.io' ? 401 : 404;
+  const status = image === undefined ? statusIfMissing : 200;
   host.trace.emit<RegistryEvent>({ type: 'registry.manifest', repository: full, reference, status });
   if (image === undefined)
     return status === 401

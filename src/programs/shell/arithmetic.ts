@@ -38,13 +38,7 @@ export function evaluateArithmetic(text: string, read: (name: string) => string,
       if (tokens[at] !== operator) continue;
       at++;
       const right = ternary();
-      let value: number;
-      if (operator === '=') value = right;
-      else if (operator === '+=') value = now() + right;
-      else if (operator === '-=') value = now() - right;
-      else if (operator === '*=') value = now() * right;
-      else if (operator === '/=') value = Math.trunc(now() / right);
-      else value = now() % right;
+      const value = assignedValue(operator, now, right);
       write(token, String(value));
       return value;
     }
@@ -121,4 +115,13 @@ function apply(operator: string, a: number, b: number): number {
     default:
       return Number(a !== 0 || b !== 0);
   }
+}
+
+function assignedValue(operator: string | undefined, now: () => number, right: number): number {
+  if (operator === '=') return right;
+  if (operator === '+=') return now() + right;
+  if (operator === '-=') return now() - right;
+  if (operator === '*=') return now() * right;
+  if (operator === '/=') return Math.trunc(now() / right);
+  return now() % right;
 }

@@ -24,9 +24,7 @@ export function kill(shell: Shell, args: readonly string[], streams: Streams): E
       streams.out('HUP INT QUIT KILL TERM STOP CONT\n');
       return 0;
     }
-    let name: string | undefined;
-    if (arg === '-s') name = args[++i] ?? '';
-    else if (/^-/.test(arg)) name = arg.slice(1);
+    const name = arg === '-s' ? (args[++i] ?? '') : /^-(.*)/s.exec(arg)?.[1];
     if (name === undefined) targets.push(arg);
     else {
       const known = signalNames[name];

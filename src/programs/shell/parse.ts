@@ -78,9 +78,7 @@ class Parser {
       const start = token.at;
       const pipelines: { join: '&&' | '||' | ''; pipeline: Pipeline }[] = [{ join: '', pipeline: this.pipeline() }];
       for (;;) {
-        let join: '' | '&&' | '||' | undefined;
-        if (this.isOperator('&&')) join = '&&';
-        else if (this.isOperator('||')) join = '||';
+        const join = (['&&', '||'] as const).find((operator) => this.isOperator(operator));
         if (join === undefined) break;
         this.lexer.next();
         this.skipNewlines();

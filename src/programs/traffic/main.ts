@@ -147,10 +147,7 @@ const cache = new WeakMap<Host, Map<string, { readonly ip: string; readonly unti
 
 /** Asks the cluster's DNS, and keeps the answer for its time to live, as a stub resolver does. */
 function* lookup(host: Host, dns: string, name: string): Task<{ readonly ip: string } | { readonly problem: string }> {
-  let full: string;
-  if (name.endsWith('.cluster.local')) full = name;
-  else if (name.includes('.svc')) full = `${name}.cluster.local`;
-  else full = `${name.includes('.') ? name : `${name}.default`}.svc.cluster.local`;
+  const full = fullServiceName(name);
   let known = cache.get(host);
   if (known === undefined) cache.set(host, (known = new Map()));
   const kept = known.get(full);
@@ -168,4 +165,10 @@ function* lookup(host: Host, dns: string, name: string): Task<{ readonly ip: str
     if (!(error instanceof NetworkError)) throw error;
     return { problem: error.message };
   }
+}
+
+function fullServiceName(name: string): string {
+  if (name.endsWith('.cluster.local')) return name;
+  if (name.includes('.svc')) return `${name}.cluster.local`;
+  return `${name.includes('.') ? name : `${name}.default`}.svc.cluster.local`;
 }

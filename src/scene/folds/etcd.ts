@@ -1,4 +1,5 @@
 // Turns each stored change, at the first etcd member that applies it, into the scene's pods, nodes and objects.
+import type { Node, Pod } from '../../api/generated/core-v1.ts';
 import type { TraceEvent } from '../../kernel/world.ts';
 import type { EtcdChange, EtcdEvent } from '../../programs/etcd/events.ts';
 import type { FoldContext } from '../fold.ts';
@@ -6,7 +7,7 @@ import type { KeyStore } from '../key-store.ts';
 import type { NodeRecord } from '../records.ts';
 import { nodeRecord, objectRecord } from './objects.ts';
 import { podRecord, requestsOf, type Requests } from './pods.ts';
-import { parseKey, type KeyParts, type Stored, type StoredNode, type StoredPod } from './stored-object.ts';
+import { parseKey, type KeyParts, type Stored } from './stored-object.ts';
 
 interface Placed extends Requests {
   readonly node: string;
@@ -57,9 +58,9 @@ export class StoreFold {
       if (parts === undefined) continue;
       all.push({ parts, key: change.key, before, after });
       if (undrawn.has(parts.resource)) continue;
-      if (parts.resource === 'pods' && parts.group === '') this.foldPod(context, change.key, after as StoredPod | null);
+      if (parts.resource === 'pods' && parts.group === '') this.foldPod(context, change.key, after as Pod | null);
       else {
-        if (parts.resource === 'nodes' && parts.group === '') this.foldNode(context, parts.name, after as StoredNode | null);
+        if (parts.resource === 'nodes' && parts.group === '') this.foldNode(context, parts.name, after as Node | null);
         else this.foldObject(context, parts, after);
       }
     }
@@ -82,7 +83,7 @@ export class StoreFold {
     context.put(objectRecord(id, { resource, namespace, name }, object, context.epochMs));
   }
 
-  private foldPod(context: FoldContext, key: string, pod: StoredPod | null): void {
+  private foldPod(context: FoldContext, key: string, pod: Pod | null): void {
     const oldUid = this.podKeys.get(key);
     const uid = pod?.metadata?.uid ?? oldUid ?? '';
     if (oldUid !== undefined && (pod === null || oldUid !== uid)) {
@@ -148,7 +149,7 @@ export class StoreFold {
     context.update<NodeRecord>('node', `node:${pod.node}`, { requested: { ...sum } });
   }
 
-  private foldNode(context: FoldContext, name: string, node: StoredNode | null): void {
+  private foldNode(context: FoldContext, name: string, node: Node | null): void {
     const id = `node:${name}`;
     if (node === null) return context.remove(id);
     const before = context.store.get(id);

@@ -1,8 +1,9 @@
 // The records of a stored Node and of any other object but a Pod.
+import type { Node } from '../../api/generated/core-v1.ts';
 import { parseTime } from '../../api/meta/time.ts';
 import type { NodeRecord, ObjectRecord } from '../records.ts';
 import { resourcesOf } from './pods.ts';
-import type { KeyParts, Stored, StoredNode } from './stored-object.ts';
+import type { KeyParts, Stored } from './stored-object.ts';
 import { selectorOf, summaryOf, wantedPodsOf } from './summary.ts';
 
 const noLabels: Readonly<Record<string, string>> = {};
@@ -35,7 +36,7 @@ export function objectRecord(
 
 export function nodeRecord(
   name: string,
-  node: StoredNode,
+  node: Node,
   requested = { cpuMilli: 0, memoryBytes: 0, pods: 0 },
   used = { cpuMilli: 0, memoryBytes: 0 },
 ): NodeRecord {

@@ -1,8 +1,11 @@
 // A stored Pod as it is drawn. STATUS is computed as `kubectl get pods` does it.
+import { podStatusText } from '../../api/core/pod-row.ts';
+import type { ContainerStatus, Pod } from '../../api/generated/core-v1.ts';
+import { isConditionTrue } from '../../api/meta/conditions.ts';
 import { parseTime } from '../../api/meta/time.ts';
 import { milliValue, wholeValue } from '../../api/meta/quantity.ts';
 import type { PodRecord } from '../records.ts';
-import type { StoredContainerStatus, StoredPod } from './stored-object.ts';
+import type {} from './stored-object.ts';
 
 export interface Requests {
   readonly cpuMilli: number;
@@ -28,7 +31,7 @@ export function resourcesOf(list: Readonly<Record<string, string>> | undefined):
 }
 
 /** A pod's requests, as the scheduler counts them. */
-export function requestsOf(pod: StoredPod): Requests {
+export function requestsOf(pod: Pod): Requests {
   let cpuMilli = 0;
   let memoryBytes = 0;
   for (const container of pod.spec?.containers ?? []) {
@@ -55,55 +58,8 @@ export function requestsOf(pod: StoredPod): Requests {
   };
 }
 
-function conditionTrue(pod: StoredPod, type: string): boolean {
-  return pod.status?.conditions?.some((condition) => condition.type === type && condition.status === 'True') === true;
-}
-
-function isSidecar(pod: StoredPod, name: string): boolean {
+function isSidecar(pod: Pod, name: string): boolean {
   return pod.spec?.initContainers?.some((container) => container.name === name && container.restartPolicy === 'Always') === true;
-}
-
-/** `Init:0/2`, `Init:Error`... or undefined once the init containers are done. */
-function initStatus(pod: StoredPod): string | undefined {
-  const statuses = pod.status?.initContainerStatuses ?? [];
-  const total = pod.spec?.initContainers?.length ?? 0;
-  for (let at = 0; at < statuses.length; at++) {
-    const status = statuses[at] as StoredContainerStatus;
-    const { terminated, waiting } = status.state ?? {};
-    if (terminated !== undefined && terminated.exitCode === 0) continue;
-    if (isSidecar(pod, status.name) && status.started === true) continue;
-    if (terminated !== undefined)
-      return `Init:${terminated.reason ?? (terminated.signal ? `Signal:${terminated.signal}` : `ExitCode:${terminated.exitCode ?? 0}`)}`;
-    if (waiting?.reason !== undefined && waiting.reason !== '' && waiting.reason !== 'PodInitializing') return `Init:${waiting.reason}`;
-    return `Init:${at}/${total}`;
-  }
-  return undefined;
-}
-
-export function podStatusText(pod: StoredPod): string {
-  const status = pod.status ?? {};
-  let text = status.reason ?? status.phase ?? 'Unknown';
-  const scheduled = status.conditions?.find((condition) => condition.type === 'PodScheduled');
-  if (scheduled?.reason === 'SchedulingGated') text = 'SchedulingGated';
-  const init = initStatus(pod);
-  if (init !== undefined && !conditionTrue(pod, 'Initialized')) text = init;
-  else {
-    let running = false;
-    for (let at = (status.containerStatuses?.length ?? 0) - 1; at >= 0; at--) {
-      const container = (status.containerStatuses as readonly StoredContainerStatus[])[at] as StoredContainerStatus;
-      const { waiting, terminated } = container.state ?? {};
-      if (waiting?.reason !== undefined && waiting.reason !== '') text = waiting.reason;
-      else if (terminated !== undefined)
-        text = terminated.reason || (terminated.signal ? `Signal:${terminated.signal}` : `ExitCode:${terminated.exitCode ?? 0}`);
-      else if (container.ready === true && container.state?.running !== undefined) running = true;
-    }
-    if (text === 'Completed' && running) text = conditionTrue(pod, 'Ready') ? 'Running' : 'NotReady';
-  }
-  if (pod.metadata?.deletionTimestamp !== undefined) {
-    if (status.reason === 'NodeLost') return 'Unknown';
-    if (status.phase !== 'Failed' && status.phase !== 'Succeeded') return 'Terminating';
-  }
-  return text;
 }
 
 const healthyStatuses = new Set([
@@ -117,7 +73,7 @@ const healthyStatuses = new Set([
   'NotReady',
 ]);
 
-function markOf(pod: StoredPod, status: string, ready: boolean): PodRecord['mark'] {
+function markOf(pod: Pod, status: string, ready: boolean): PodRecord['mark'] {
   const phase = pod.status?.phase;
   if (pod.metadata?.deletionTimestamp !== undefined) return 'terminating';
   if (phase === 'Succeeded' || status === 'Completed') return 'done';
@@ -128,7 +84,7 @@ function markOf(pod: StoredPod, status: string, ready: boolean): PodRecord['mark
   return phase === 'Running' ? 'running' : 'creating';
 }
 
-function stateOf(status: StoredContainerStatus | undefined): { readonly state: string; readonly reason: string } {
+function stateOf(status: ContainerStatus | undefined): { readonly state: string; readonly reason: string } {
   const state = status?.state;
   if (state?.running !== undefined) return { state: 'running', reason: '' };
   if (state?.terminated !== undefined) return { state: 'terminated', reason: state.terminated.reason ?? '' };
@@ -137,8 +93,8 @@ function stateOf(status: StoredContainerStatus | undefined): { readonly state: s
 
 const noLabels: Readonly<Record<string, string>> = {};
 
-export function podRecord(pod: StoredPod, uid: string, epochMs: number): PodRecord {
-  const meta = pod.metadata ?? {};
+export function podRecord(pod: Pod, uid: string, epochMs: number): PodRecord {
+  const meta = pod.metadata;
   const statuses = pod.status?.containerStatuses ?? [];
   const sidecars = (pod.spec?.initContainers ?? []).filter((container) => container.restartPolicy === 'Always');
   const initStatuses = pod.status?.initContainerStatuses ?? [];
@@ -153,7 +109,7 @@ export function podRecord(pod: StoredPod, uid: string, epochMs: number): PodReco
     if (status?.ready === true) readyContainers++;
     return { name, image: image ?? '', ...stateOf(status) };
   });
-  const status = podStatusText(pod);
+  const status = podStatusText(pod) || 'Unknown';
   const owner = meta.ownerReferences?.find((each) => each.controller === true) ?? meta.ownerReferences?.[0];
   const mirror = meta.annotations?.['kubernetes.io/config.mirror'] !== undefined;
   return {
@@ -166,7 +122,7 @@ export function podRecord(pod: StoredPod, uid: string, epochMs: number): PodReco
     ip: pod.status?.podIP ?? '',
     phase: (pod.status?.phase ?? 'Pending') as PodRecord['phase'],
     status,
-    mark: markOf(pod, status, conditionTrue(pod, 'Ready')),
+    mark: markOf(pod, status, isConditionTrue(pod.status?.conditions, 'Ready')),
     readyContainers,
     totalContainers: spec.length,
     restarts,

@@ -22,61 +22,6 @@ export interface Stored {
   readonly metadata?: StoredMeta;
 }
 
-export interface StoredContainerState {
-  readonly waiting?: { readonly reason?: string; readonly message?: string };
-  readonly running?: { readonly startedAt?: string };
-  readonly terminated?: { readonly reason?: string; readonly exitCode?: number; readonly signal?: number };
-}
-export interface StoredContainerStatus {
-  readonly name: string;
-  readonly image?: string;
-  readonly ready?: boolean;
-  readonly started?: boolean;
-  readonly restartCount?: number;
-  readonly containerID?: string;
-  readonly state?: StoredContainerState;
-}
-export interface StoredContainer {
-  readonly name: string;
-  readonly image?: string;
-  readonly restartPolicy?: string;
-  readonly resources?: { readonly requests?: Readonly<Record<string, string>> };
-}
-export interface StoredPod extends Stored {
-  readonly spec?: {
-    readonly nodeName?: string;
-    readonly containers?: readonly StoredContainer[];
-    readonly initContainers?: readonly StoredContainer[];
-    readonly overhead?: Readonly<Record<string, string>>;
-  };
-  readonly status?: {
-    readonly phase?: string;
-    readonly reason?: string;
-    readonly podIP?: string;
-    readonly conditions?: readonly StoredCondition[];
-    readonly containerStatuses?: readonly StoredContainerStatus[];
-    readonly initContainerStatuses?: readonly StoredContainerStatus[];
-  };
-}
-export interface StoredCondition {
-  readonly type: string;
-  readonly status: string;
-  readonly reason?: string;
-  readonly message?: string;
-}
-export interface StoredNode extends Stored {
-  readonly spec?: {
-    readonly unschedulable?: boolean;
-    readonly taints?: readonly { readonly key: string; readonly value?: string; readonly effect: string }[];
-  };
-  readonly status?: {
-    readonly conditions?: readonly StoredCondition[];
-    readonly allocatable?: Readonly<Record<string, string>>;
-    readonly capacity?: Readonly<Record<string, string>>;
-    readonly images?: readonly { readonly names?: readonly string[]; readonly sizeBytes?: number }[];
-  };
-}
-
 /** Where an object lives, told from its etcd key. */
 export interface KeyParts {
   readonly group: string;

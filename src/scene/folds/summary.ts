@@ -107,8 +107,7 @@ export function summaryOf(object: Stored): string {
 export function selectorOf(object: Stored): Readonly<Record<string, string>> | null {
   const selector = fields((object as unknown as { readonly spec?: unknown }).spec)['selector'];
   if (typeof selector !== 'object' || selector === null) return null;
-  let labels: unknown;
-  if ('matchLabels' in selector) labels = (selector as { readonly matchLabels: unknown }).matchLabels;
-  else if (object.kind === 'Service') labels = selector;
+  if (!('matchLabels' in selector) && object.kind !== 'Service') return null;
+  const labels = 'matchLabels' in selector ? selector.matchLabels : selector;
   return typeof labels === 'object' && labels !== null ? (labels as Readonly<Record<string, string>>) : null;
 }

@@ -3,11 +3,7 @@
 export function der(tag: number, ...parts: readonly Buffer[]): Buffer {
   const content = Buffer.concat(parts);
   const { length } = content;
-  let size: Buffer;
-  if (length < 0x80) size = Buffer.from([length]);
-  else if (length < 0x100) size = Buffer.from([0x81, length]);
-  else if (length < 0x10000) size = Buffer.from([0x82, length >> 8, length & 0xff]);
-  else size = Buffer.from([0x83, length >> 16, (length >> 8) & 0xff, length & 0xff]);
+  const size = encodeLength(length);
   return Buffer.concat([Buffer.from([tag]), size, content]);
 }
 
@@ -27,4 +23,11 @@ export function objectId(text: string): Buffer {
     bytes.push(...groups);
   }
   return der(0x06, Buffer.from(bytes));
+}
+
+function encodeLength(length: number): Buffer {
+  if (length < 0x80) return Buffer.from([length]);
+  if (length < 0x100) return Buffer.from([0x81, length]);
+  if (length < 0x10000) return Buffer.from([0x82, length >> 8, length & 0xff]);
+  return Buffer.from([0x83, length >> 16, (length >> 8) & 0xff, length & 0xff]);
 }

@@ -105,21 +105,7 @@ export function createNodeApiClient(target: NodeTarget): ApiClient {
   function explain(error: NodeJS.ErrnoException, method: string, path: string): Error {
     const verb = method.slice(0, 1) + method.slice(1).toLowerCase();
     const host = `${base.hostname}:${base.port || (secure ? 443 : 80)}`;
-    let text = error.message;
-    if (error.code === 'ECONNREFUSED') text = `dial tcp ${host}: connect: connection refused`;
-    else if (error.code === 'ENOTFOUND' || error.code === 'EAI_AGAIN') text = `dial tcp: lookup ${base.hostname}: no such host`;
-    else if (error.code === 'ETIMEDOUT') text = `dial tcp ${host}: i/o timeout`;
-    else if (error.code === 'EHOSTUNREACH') text = `dial tcp ${host}: connect: no route to host`;
-    else if (error.code === 'ECONNRESET') text = 'EOF';
-    else if (
-      error.code === 'DEPTH_ZERO_SELF_SIGNED_CERT' ||
-      error.code === 'SELF_SIGNED_CERT_IN_CHAIN' ||
-      error.code === 'UNABLE_TO_VERIFY_LEAF_SIGNATURE' ||
-      error.code === 'UNABLE_TO_GET_ISSUER_CERT_LOCALLY'
-    )
-      text = 'tls: failed to verify certificate: x509: certificate signed by unknown authority';
-    else if (error.code === 'CERT_HAS_EXPIRED')
-      text = 'tls: failed to verify certificate: x509: certificate has expired or is not yet valid';
+    const text = goErrorText(error.code, host, base.hostname) ?? error.message;
     return new TransportError(error.code ?? 'ECONNRESET', `${verb} "${target.server}${path}": ${text}`);
   }
 
@@ -128,10 +114,7 @@ export function createNodeApiClient(target: NodeTarget): ApiClient {
     path: string,
     options: (RequestOptions & { readonly body?: unknown }) | undefined,
   ): Promise<IncomingMessage> {
-    let body: string | undefined;
-    if (options?.body === undefined) body = undefined;
-    else if (typeof options.body === 'string') body = options.body;
-    else body = JSON.stringify(options.body);
+    const body = options?.body === undefined || typeof options.body === 'string' ? options?.body : JSON.stringify(options.body);
     return new Promise((resolve, reject) => {
       const request = (secure ? httpsRequest : httpRequest)(
         {
@@ -330,4 +313,23 @@ export function createNodeApiClient(target: NodeTarget): ApiClient {
       );
     },
   };
+}
+
+/** Go's words for one of Node's network errors. */
+function goErrorText(code: string | undefined, address: string, hostname: string): string | undefined {
+  const noSuchHost = `dial tcp: lookup ${hostname}: no such host`;
+  const unknownAuthority = 'tls: failed to verify certificate: x509: certificate signed by unknown authority';
+  return {
+    ECONNREFUSED: `dial tcp ${address}: connect: connection refused`,
+    ENOTFOUND: noSuchHost,
+    EAI_AGAIN: noSuchHost,
+    ETIMEDOUT: `dial tcp ${address}: i/o timeout`,
+    EHOSTUNREACH: `dial tcp ${address}: connect: no route to host`,
+    ECONNRESET: 'EOF',
+    DEPTH_ZERO_SELF_SIGNED_CERT: unknownAuthority,
+    SELF_SIGNED_CERT_IN_CHAIN: unknownAuthority,
+    UNABLE_TO_VERIFY_LEAF_SIGNATURE: unknownAuthority,
+    UNABLE_TO_GET_ISSUER_CERT_LOCALLY: unknownAuthority,
+    CERT_HAS_EXPIRED: 'tls: failed to verify certificate: x509: certificate has expired or is not yet valid',
+  }[code ?? ''];
 }

@@ -1,14 +1,14 @@
 // Decides from etcd's contents whether a cluster is up.
 import type { TraceEvent } from '../../kernel/world.ts';
 
-interface StoredCondition {
+interface Condition {
   readonly type: string;
   readonly status: string;
 }
 interface StoredObject {
   readonly metadata?: { readonly name?: string; readonly namespace?: string };
   readonly spec?: { readonly holderIdentity?: string };
-  readonly status?: { readonly conditions?: readonly StoredCondition[] };
+  readonly status?: { readonly conditions?: readonly Condition[] };
 }
 
 /** Up: both leases of the control plane are held, every node is Ready, the default namespace has its service account, and add-ons run. */

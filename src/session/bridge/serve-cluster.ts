@@ -171,10 +171,7 @@ function startupNotes(options: ServeOptions, replayed: Replayed | undefined, url
 const isWildcard = (host: string): boolean => host === '0.0.0.0' || host === '::';
 
 function urlsOf(host: string, opened: RunningProxy): { readonly https?: string; readonly http?: string } {
-  let shown: string;
-  if (isWildcard(host)) shown = '127.0.0.1';
-  else if (host.includes(':')) shown = `[${host}]`;
-  else shown = host;
+  const shown = hostForUrl(host);
   return definedFields({
     https: opened.https === undefined ? undefined : `https://${shown}:${opened.https}`,
     http: opened.http === undefined ? undefined : `http://${shown}:${opened.http}`,
@@ -230,4 +227,10 @@ async function replay(run: RecordedRun, lines: Iterable<SavedLine>, tell: ((mome
   }
   for (const { atMs, refusal } of run.leftOut) problems.push(`at ${Math.round(atMs)} ms: ${refusal.key} ${JSON.stringify(refusal.params)}`);
   return { inputs, momentMs: run.nowMs, lastId, openIds: run.gatewayClient.openIds(), problems };
+}
+
+function hostForUrl(host: string): string {
+  if (isWildcard(host)) return '127.0.0.1';
+  if (host.includes(':')) return `[${host}]`;
+  return host;
 }

@@ -76,9 +76,7 @@ function format(text: string, args: CelList): string {
 }
 
 function formatOne(value: CelValue, verb: string, precision: number | undefined): string {
-  let whole: bigint | undefined;
-  if (typeof value === 'bigint') whole = value;
-  else if (value instanceof Uint) whole = value.value;
+  const whole = integerOf(value);
   const wrong = (what: string): CelError => new CelError(`error during formatting: ${what} was given ${typeName(value)}`);
   switch (verb) {
     case 's':
@@ -113,9 +111,7 @@ function formatOne(value: CelValue, verb: string, precision: number | undefined)
 }
 
 function hexOf(value: CelValue): string | undefined {
-  let raw: readonly number[] | undefined;
-  if (value instanceof Bytes) raw = value.bytes;
-  else if (typeof value === 'string') raw = letters(value).map((each) => each.codePointAt(0) ?? 0);
+  const raw = codesOf(value);
   return raw?.map((byte) => byte.toString(16).padStart(2, '0')).join('');
 }
 
@@ -200,3 +196,15 @@ export const stringLibrary = (): Library => [
       ),
   ),
 ];
+
+function integerOf(value: CelValue): bigint | undefined {
+  if (typeof value === 'bigint') return value;
+  if (value instanceof Uint) return value.value;
+  return undefined;
+}
+
+function codesOf(value: CelValue): readonly number[] | undefined {
+  if (value instanceof Bytes) return value.bytes;
+  if (typeof value === 'string') return letters(value).map((each) => each.codePointAt(0) ?? 0);
+  return undefined;
+}

@@ -111,10 +111,9 @@ function denyMarked({ operation, object, old }: Question, what: string, unwanted
 
 /** The later of two stages that the data ask for. */
 function mutateData({ object }: Question): Answer {
-  let stage: number | undefined;
-  if (object?.data?.['mutation-stage-1'] === 'yes') stage = 2;
-  else if (object?.data?.['mutation-start'] === 'yes') stage = 1;
-  return stage === undefined ? allowed : { allowed: true, patch: [{ op: 'add', path: `/data/mutation-stage-${stage}`, value: 'yes' }] };
+  const addStage = (stage: number) => ({ allowed: true, patch: [{ op: 'add', path: `/data/mutation-stage-${stage}`, value: 'yes' }] });
+  if (object?.data?.['mutation-stage-1'] === 'yes') return addStage(2);
+  return object?.data?.['mutation-start'] === 'yes' ? addStage(1) : allowed;
 }
 
 const handlers: Readonly<Record<string, (question: Question) => Answer>> = {

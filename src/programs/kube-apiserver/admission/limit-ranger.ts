@@ -1,20 +1,11 @@
 // LimitRanger: a namespace's LimitRanges give containers default requests and limits, and bound them.
 import { podResources } from '../../../api/core/quota-usage.ts';
-import type { PodSpec, Container } from '../../../api/generated/core-v1.ts';
+import type { Container, LimitRangeItem, PodSpec } from '../../../api/generated/core-v1.ts';
 import { omitEmpty } from '../../../api/meta/defined-fields.ts';
 import { canonicalQuantity, compareQuantity, formatQuantity, quantityOf, type ResourceList } from '../../../api/meta/quantity.ts';
 import { forbidden } from '../status.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
 import { type AdmissionPlugin, type AdmissionRequest, specOf, withSpec } from './plugin.ts';
-
-interface LimitItem {
-  readonly type: string;
-  readonly max?: ResourceList;
-  readonly min?: ResourceList;
-  readonly default?: ResourceList;
-  readonly defaultRequest?: ResourceList;
-  readonly maxLimitRequestRatio?: ResourceList;
-}
 
 const annotation = 'kubernetes.io/limit-ranger';
 
@@ -68,9 +59,9 @@ function refuse(request: AdmissionRequest, problems: readonly string[]) {
   );
 }
 
-const limitsOf = (range: StoredObject): readonly LimitItem[] => (specOf(range)['limits'] ?? []) as readonly LimitItem[];
+const limitsOf = (range: StoredObject): readonly LimitRangeItem[] => (specOf(range)['limits'] ?? []) as readonly LimitRangeItem[];
 
-function completeContainer(container: Container, item: LimitItem, kind: string, notes: string[]): Container {
+function completeContainer(container: Container, item: LimitRangeItem, kind: string, notes: string[]): Container {
   const limits: Record<string, string> = { ...container.resources?.limits };
   const requests: Record<string, string> = { ...container.resources?.requests };
   const setRequests: string[] = [];
@@ -95,7 +86,7 @@ function completeContainer(container: Container, item: LimitItem, kind: string, 
   };
 }
 
-function checkPod(pod: StoredObject, item: LimitItem): string[] {
+function checkPod(pod: StoredObject, item: LimitRangeItem): string[] {
   const spec = specOf(pod);
   const containers = (spec['containers'] ?? []) as readonly Container[];
   const inits = (spec['initContainers'] ?? []) as readonly Container[];
@@ -109,13 +100,13 @@ function checkPod(pod: StoredObject, item: LimitItem): string[] {
   return check('Pod', total('requests'), total('limits'), item);
 }
 
-function checkClaim(claim: StoredObject, item: LimitItem): string[] {
+function checkClaim(claim: StoredObject, item: LimitRangeItem): string[] {
   if (item.type !== 'PersistentVolumeClaim') return [];
   const requests = ((specOf(claim)['resources'] ?? {}) as { requests?: ResourceList }).requests ?? {};
   return check('PersistentVolumeClaim', requests, {}, { ...item, maxLimitRequestRatio: {} }, true);
 }
 
-function check(type: string, requests: ResourceList, limits: ResourceList, item: LimitItem, requestsOnly = false): string[] {
+function check(type: string, requests: ResourceList, limits: ResourceList, item: LimitRangeItem, requestsOnly = false): string[] {
   const problems: string[] = [];
   const less = (a: string, b: string): boolean => compareQuantity(quantityOf(a), quantityOf(b)) < 0;
   for (const [resource, min] of Object.entries(item.min ?? {})) {

@@ -7,6 +7,7 @@ import type { Task } from '../../../kernel/task.ts';
 import type { ServedResource } from '../registry/resources.ts';
 import { fromStorageForm, convertVersions, toStorageVersion } from '../registry/storage-version.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
+import type { WatchCaches } from '../storage/watch-caches.ts';
 import type { AdmissionContext, AdmissionRequest } from './plugin.ts';
 
 /** The resource by which it matched: another version of the request's own when the match policy is Equivalent. */
@@ -118,10 +119,7 @@ function selects(
 ): boolean {
   if (!isEmptySelector(namespaceSelector)) {
     const isNamespace = request.group === '' && request.resource === 'namespaces';
-    let of: StoredObject | undefined;
-    if (isNamespace) of = request.operation === 'DELETE' || request.subresource !== '' ? (request.old ?? request.object) : request.object;
-    else if (request.namespace === '') of = undefined;
-    else of = watchCaches.get('namespaces', '', request.namespace);
+    const of = namespaceObjectOf(request, isNamespace, watchCaches);
     // A namespace selector always matches cluster-scoped objects.
     if ((isNamespace || request.namespace !== '') && !matchesLabelSelector(namespaceSelector, of?.metadata.labels ?? {})) return false;
   }
@@ -129,4 +127,11 @@ function selects(
   return [request.object, request.old].some(
     (object) => object !== undefined && matchesLabelSelector(objectSelector, object.metadata.labels ?? {}),
   );
+}
+
+/** The Namespace whose labels a namespace selector is matched against. */
+function namespaceObjectOf(request: AdmissionRequest, isNamespace: boolean, watchCaches: WatchCaches): StoredObject | undefined {
+  if (isNamespace) return request.operation === 'DELETE' || request.subresource !== '' ? (request.old ?? request.object) : request.object;
+  if (request.namespace === '') return undefined;
+  return watchCaches.get('namespaces', '', request.namespace);
 }

@@ -3,6 +3,7 @@ import { cleanupFinalizer } from '../../../api/apiextensions/finalizer.ts';
 import type { CustomResourceDefinition } from '../../../api/generated/apiextensions-v1.ts';
 import { setCondition, type Condition } from '../../../api/meta/conditions.ts';
 import { sameJson } from '../../../api/meta/equality.ts';
+import type { ApiObject, ListOf } from '../../../api/meta/object.ts';
 import { formatTime } from '../../../api/meta/time.ts';
 import { ApiError } from '../../../client/api-error.ts';
 import type { Host, Mailbox } from '../../../kernel/host.ts';
@@ -158,11 +159,7 @@ export class DefinitionController {
   }
 
   private *deleteObjects(collection: string, namespaced: boolean): Task<void> {
-    const list = (yield* this.loopback.call('GET', collection)) as {
-      readonly items: readonly {
-        readonly metadata: { readonly name: string; readonly namespace?: string; readonly deletionTimestamp?: string };
-      }[];
-    };
+    const list = (yield* this.loopback.call('GET', collection)) as ListOf<ApiObject>;
     const base = collection.slice(0, collection.lastIndexOf('/'));
     const plural = collection.slice(base.length + 1);
     for (const { metadata } of list.items) {

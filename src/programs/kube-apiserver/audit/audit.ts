@@ -142,9 +142,7 @@ function objectRef({ info, http }: AuditedRequest, body: unknown): object {
     (typeof http.body === 'object' && http.body !== null
       ? (http.body as { readonly metadata?: { readonly name?: string; readonly uid?: string; readonly resourceVersion?: string } }).metadata
       : undefined) ?? {};
-  let name = '';
-  if (info.name !== '') name = info.name;
-  else if (info.verb === 'create') name = metadata?.name ?? asked.name ?? '';
+  const name = info.name === '' && info.verb === 'create' ? (metadata?.name ?? asked.name ?? '') : info.name;
   return {
     resource: info.resource,
     ...definedFields({

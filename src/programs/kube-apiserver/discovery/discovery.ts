@@ -1,4 +1,5 @@
 // The discovery documents: /api, /apis, each group version, and both at once (aggregated).
+import type { APIResource } from '../../../api/generated/meta-v1.ts';
 import { encodeBase64Bytes } from '../../../api/meta/base64.ts';
 import { definedFields, omitEmpty } from '../../../api/meta/defined-fields.ts';
 import { sha256Hex } from '../../../api/meta/sha256.ts';
@@ -89,30 +90,16 @@ const groupOrder = [
 const versionRank = (version: string): number => {
   const match = /^v(\d+)(?:(alpha|beta)(\d+))?$/.exec(version);
   if (match === null) return -1;
-  let stability = 0;
-  if (match[2] === undefined) stability = 900_000;
-  else if (match[2] === 'beta') stability = 400_000;
+  const stability = { stable: 900_000, beta: 400_000 }[match[2] ?? 'stable'] ?? 0;
   return Number(match[1]) * 1000 + stability + Number(match[3] ?? 0);
 };
 
-interface PlainResource {
-  readonly name: string;
-  readonly singularName?: string;
-  readonly namespaced?: boolean;
-  readonly kind: string;
-  readonly group?: string;
-  readonly version?: string;
-  readonly verbs?: readonly string[];
-  readonly shortNames?: readonly string[];
-  readonly categories?: readonly string[];
-}
-
 /** An APIResourceList in the aggregated form. */
 function aggregatedResources(list: unknown): readonly object[] {
-  const all = ((list as { readonly resources?: readonly PlainResource[] } | undefined)?.resources ?? []).filter(
+  const all = ((list as { readonly resources?: readonly APIResource[] } | undefined)?.resources ?? []).filter(
     (each) => typeof each?.name === 'string',
   );
-  const kindOf = ({ group = '', version = '', kind }: PlainResource): object => ({ group, version, kind });
+  const kindOf = ({ group = '', version = '', kind }: APIResource): object => ({ group, version, kind });
   return all
     .filter((each) => !each.name.includes('/'))
     .map((each) => {

@@ -1,24 +1,8 @@
 // Classifies a request by the first FlowSchema, in order of precedence, that matches its user and action.
+import type { PolicyRulesWithSubjects, Subject as FlowSubject } from '../../../api/generated/flowcontrol-v1.ts';
 import type { FlowSchema } from '../../../api/generated/flowcontrol-v1.ts';
 import type { RequestInfo } from '../request-info.ts';
 import { serviceAccountOf, type User } from '../stages/user.ts';
-interface FlowRule {
-  readonly subjects: readonly FlowSubject[];
-  readonly resourceRules?: readonly {
-    readonly verbs: readonly string[];
-    readonly apiGroups: readonly string[];
-    readonly resources: readonly string[];
-    readonly clusterScope?: boolean;
-    readonly namespaces?: readonly string[];
-  }[];
-  readonly nonResourceRules?: readonly { readonly verbs: readonly string[]; readonly nonResourceURLs: readonly string[] }[];
-}
-interface FlowSubject {
-  readonly kind: string;
-  readonly user?: { readonly name: string };
-  readonly group?: { readonly name: string };
-  readonly serviceAccount?: { readonly name: string; readonly namespace: string };
-}
 
 export const byPrecedence = (a: FlowSchema, b: FlowSchema): number =>
   (a.spec.matchingPrecedence ?? 1000) - (b.spec.matchingPrecedence ?? 1000) || (a.metadata.name < b.metadata.name ? -1 : 1);
@@ -52,7 +36,7 @@ function isSubject({ kind, user: named, group, serviceAccount }: FlowSubject, us
 const has = (values: readonly string[] | undefined, wanted: string): boolean =>
   values !== undefined && (values.includes('*') || values.includes(wanted));
 
-function matchesRule({ resourceRules, nonResourceRules }: FlowRule, info: RequestInfo): boolean {
+function matchesRule({ resourceRules, nonResourceRules }: PolicyRulesWithSubjects, info: RequestInfo): boolean {
   if (!info.isResource)
     return (
       nonResourceRules?.some(

@@ -1,6 +1,6 @@
 // API Priority and Fairness: each request belongs to a flow, each flow to a priority level, and a level has a limited number of seats.
 import { memoizeByIdentity } from '../../../api/meta/memoize.ts';
-import type { FlowSchema } from '../../../api/generated/flowcontrol-v1.ts';
+import type { FlowSchema, PriorityLevelConfigurationSpec } from '../../../api/generated/flowcontrol-v1.ts';
 import type { Host } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { Counter } from '../../../wire/metrics.ts';
@@ -13,14 +13,7 @@ import { byPrecedence, concernsUser, distinguisherOf, matchesFlow } from './clas
 import { PriorityLevel, type QueueOutcome, type LevelShape } from './priority-level.ts';
 
 interface Configuration extends StoredObject {
-  readonly spec: {
-    readonly type: string;
-    readonly limited?: {
-      readonly nominalConcurrencyShares?: number;
-      readonly limitResponse?: { readonly type: string; readonly queuing?: LevelShape['queuing'] };
-    };
-    readonly exempt?: { readonly nominalConcurrencyShares?: number };
-  };
+  readonly spec: PriorityLevelConfigurationSpec;
 }
 
 /** A request's classification and queueing outcome. An admitted request holds its seats until `leave`. */
@@ -126,10 +119,8 @@ export class FlowControl {
     if (info.verb !== 'list' || prefix === undefined) return 1;
     const stored = this.watchCaches.cache(prefix).size;
     const limit = Number(info.query.get('limit') ?? 0);
-    let read: number;
-    if (info.name !== '') read = 1;
-    else if (limit > 0) read = Math.min(limit, stored);
-    else read = stored;
+    if (info.name !== '') return 1;
+    const read = limit > 0 ? Math.min(limit, stored) : stored;
     return Math.min(maxSeats, Math.max(1, Math.ceil(read / objectsPerSeat)));
   }
 
@@ -149,7 +140,7 @@ export class FlowControl {
         name,
         exempt: configuration.spec.type === 'Exempt',
         seats: total === 0 ? 0 : Math.ceil((this.config.maxRequestsInFlight * shares(configuration)) / total),
-        queuing: configuration.spec.limited?.limitResponse?.queuing,
+        queuing: configuration.spec.limited?.limitResponse?.queuing as LevelShape['queuing'],
       };
       const level = this.levels.get(name);
       if (level === undefined) this.levels.set(name, new PriorityLevel(this.host, shape, uid));

@@ -1,6 +1,7 @@
 // Checks a body's apiVersion and kind against the path. Errors match the real server's decoders.
 import type { FieldError } from '../../../api/contract.ts';
 import { bytesOfText, textOfBytes } from '../../../api/meta/byte-text.ts';
+import { jsonKindOf } from '../../../api/meta/go-value.ts';
 import { findKindDefinition } from '../../../api/meta/structure.ts';
 import { invalid as invalidField } from '../../../api/validation/field-error.ts';
 import type { ApiError } from '../../../client/api-error.ts';
@@ -18,11 +19,6 @@ interface RawIdentity {
   readonly kind?: unknown;
   readonly apiVersion?: unknown;
   readonly metadata?: { readonly name?: unknown } | null;
-}
-
-export function jsonKindOf(value: unknown): string {
-  if (Array.isArray(value)) return 'array';
-  return typeof value === 'boolean' ? 'bool' : typeof value;
 }
 
 /** The error for a body whose kind cannot be read. It quotes the start of the body. */

@@ -1,6 +1,6 @@
 // The four patch types, each as a function from the existing object to the new one.
 import { convertProblem } from '../../../api/meta/convert-problem.ts';
-import { goValue } from '../../../api/meta/go-value.ts';
+import { goValue, jsonKindOf } from '../../../api/meta/go-value.ts';
 import { canonicalText } from '../../../api/meta/hash.ts';
 import { hasDuplicateFields, orderOfFields } from '../../../api/meta/json-duplicates.ts';
 import type { ApiObject, Json, ObjectMeta } from '../../../api/meta/object.ts';
@@ -23,7 +23,6 @@ import type { ServedResource } from '../registry/resources.ts';
 import { badRequest, conflict, tooLargeRequest, unknownError, unsupportedMediaType } from '../status.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
 import { addStrictWarnings, decodeValue } from './decode.ts';
-import { jsonKindOf } from './identity.ts';
 import { decodePatched, type PatchErrorStyle } from './patched.ts';
 
 export interface Patch {
@@ -275,12 +274,8 @@ function parseBody(body: unknown, type: string): unknown {
 /** A merge patch must be an object. */
 function requireObject(body: unknown, before = ''): void {
   if (typeof body === 'object' && body !== null && !Array.isArray(body)) return;
-  let what: string;
-  if (Array.isArray(body)) what = 'array';
-  else if (body === null) what = 'null';
-  else if (typeof body === 'boolean') what = 'bool';
-  else what = typeof body;
-  throw badRequest(`${before}json: cannot unmarshal ${what} into Go value of type map[string]interface {}`);
+  const kind = body === null ? 'null' : jsonKindOf(body);
+  throw badRequest(`${before}json: cannot unmarshal ${kind} into Go value of type map[string]interface {}`);
 }
 
 /** A JSON patch that does not apply: the real server does not say why. */

@@ -21,6 +21,11 @@ import type { StoredObject } from '../storage/watch-cache.ts';
 import { respond } from './negotiate.ts';
 
 const yearSeconds = 365 * 24 * 3600;
+const bindableResources = new Map<string, 'pods' | 'secrets' | 'nodes'>([
+  ['Pod', 'pods'],
+  ['Secret', 'secrets'],
+  ['Node', 'nodes'],
+]);
 const minSeconds = 600;
 const maxSeconds = 2 ** 32;
 
@@ -114,11 +119,7 @@ export class TokenRequests {
   ): Task<{ pod?: BoundObject; node?: BoundObject; secret?: BoundObject }> {
     const kind = String(ref['kind']);
     const name = String(ref['name']);
-    let plural: 'pods' | 'secrets' | 'nodes' | undefined;
-    if (ref['apiVersion'] !== 'v1') plural = undefined;
-    else if (kind === 'Pod') plural = 'pods';
-    else if (kind === 'Secret') plural = 'secrets';
-    else if (kind === 'Node') plural = 'nodes';
+    const plural = ref['apiVersion'] === 'v1' ? bindableResources.get(kind) : undefined;
     if (plural === undefined) throw badRequest(`cannot bind token to object of type ${String(ref['apiVersion'] ?? '')}, Kind=${kind}`);
     const prefix = plural === 'nodes' ? 'minions' : plural;
     const namespace = plural === 'nodes' ? '' : target.namespace;

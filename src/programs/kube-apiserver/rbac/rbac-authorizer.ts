@@ -1,5 +1,5 @@
 // RBAC: which rules reach this user, through cluster role bindings everywhere and role bindings in a namespace.
-import type { PolicyRule, Subject } from '../../../api/generated/rbac-v1.ts';
+import type { PolicyRule, RoleBinding, Subject } from '../../../api/generated/rbac-v1.ts';
 import type { WatchCaches } from '../storage/watch-caches.ts';
 import type { WatchCache } from '../storage/watch-cache.ts';
 import { serviceAccountOf, type User } from '../stages/user.ts';
@@ -18,14 +18,8 @@ export interface Attributes {
 }
 
 export type Decision = { readonly allowed: true; readonly reason: string } | { readonly allowed: false; readonly reason: string };
-interface Binding {
-  readonly kind: string;
-  readonly metadata: { readonly name: string; readonly namespace?: string };
-  readonly subjects?: readonly Subject[];
-  readonly roleRef: { readonly kind: string; readonly name: string };
-}
 interface SubjectBinding {
-  readonly binding: Binding;
+  readonly binding: RoleBinding;
   readonly subject: Subject;
 }
 /** A rule with where it comes from. */
@@ -106,7 +100,7 @@ export class RbacAuthorizer {
       .map(({ binding }) => `${binding.roleRef.kind.toLowerCase()}.rbac.authorization.k8s.io "${binding.roleRef.name}" not found`);
   }
 
-  private rulesOf(binding: Binding): readonly PolicyRule[] | undefined {
+  private rulesOf(binding: RoleBinding): readonly PolicyRule[] | undefined {
     const { kind, name } = binding.roleRef;
     const role =
       kind === 'ClusterRole'
@@ -132,17 +126,17 @@ export class RbacAuthorizer {
     this.memo = new Map();
     this.clusterIndex = new Map();
     this.namespaceIndex = new Map();
-    for (const object of this.clusterBindings.values()) indexBinding(this.clusterIndex, object as unknown as Binding, '');
+    for (const object of this.clusterBindings.values()) indexBinding(this.clusterIndex, object as unknown as RoleBinding, '');
     for (const object of this.bindings.values()) {
       const namespace = object.metadata.namespace ?? '';
       let index = this.namespaceIndex.get(namespace);
       if (index === undefined) this.namespaceIndex.set(namespace, (index = new Map()));
-      indexBinding(index, object as unknown as Binding, namespace);
+      indexBinding(index, object as unknown as RoleBinding, namespace);
     }
   }
 }
 
-function indexBinding(index: Map<string, SubjectBinding[]>, binding: Binding, namespace: string): void {
+function indexBinding(index: Map<string, SubjectBinding[]>, binding: RoleBinding, namespace: string): void {
   for (const subject of binding.subjects ?? []) {
     const key =
       subject.kind === 'ServiceAccount'

@@ -40,10 +40,9 @@ export function autoscalerToStorage(object: StoredObject): StoredObject {
     ...read<readonly Fields[]>(others, []).map((metric) => metricFrom(metric, 'target') as unknown as MetricSpec),
     ...(target === undefined ? [] : [cpu('target', { type: 'Utilization', averageUtilization: target })]),
   ];
-  let currentMetrics: MetricSpec[] | Fields[] | null;
-  if (currents !== undefined) currentMetrics = read<readonly Fields[]>(currents, []).map((metric) => metricFrom(metric, 'current'));
-  else if (current === undefined) currentMetrics = null;
-  else currentMetrics = [cpu('current', { averageUtilization: current })];
+  const cpuOnly = current === undefined ? null : [cpu('current', { averageUtilization: current })];
+  const currentMetrics =
+    currents === undefined ? cpuOnly : read<readonly Fields[]>(currents, []).map((metric) => metricFrom(metric, 'current'));
   const { annotations: _annotations, ...metadata } = object.metadata;
   return {
     ...object,
@@ -166,9 +165,7 @@ function metricFrom(metric: Fields, side: 'target' | 'current'): Fields {
   const averageValue = old[source === 'object' ? 'averageValue' : `${side}AverageValue`];
   const value = source === 'object' && averageValue !== undefined ? undefined : old[`${side}Value`];
   const selector = old['metricSelector'] ?? old['selector'];
-  let type: 'Utilization' | 'AverageValue' | 'Value' = 'Value';
-  if (averageUtilization !== undefined) type = 'Utilization';
-  else if (averageValue !== undefined) type = 'AverageValue';
+  const type = targetTypeOf(averageUtilization, averageValue);
   const amount = {
     ...(side === 'current' ? {} : { type }),
     ...definedFields({ averageUtilization, averageValue, value }),
@@ -181,4 +178,10 @@ function metricFrom(metric: Fields, side: 'target' | 'current'): Fields {
     type: metric['type'],
     [source]: { ...(source === 'object' ? { describedObject: old['target'] } : {}), ...named, [side]: amount },
   };
+}
+
+function targetTypeOf(averageUtilization: unknown, averageValue: unknown): string {
+  if (averageUtilization !== undefined) return 'Utilization';
+  if (averageValue !== undefined) return 'AverageValue';
+  return 'Value';
 }

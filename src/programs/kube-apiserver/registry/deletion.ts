@@ -1,9 +1,11 @@
 // Decides what a deletion does to an object: at once, after a grace period, or when its finalizers are gone. Pure.
 import { formatTime, parseTime } from '../../../api/meta/time.ts';
 import { definitionsPrefix } from '../apiextensions/terminating.ts';
+import { conflict, notFound } from '../status.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
 import { fieldsOf, specOf } from '../admission/plugin.ts';
 import { type DeleteOptions, withMeta } from './request.ts';
+import { nameOf, type Target } from './target.ts';
 
 export const orphanFinalizer = 'orphan';
 export const foregroundFinalizer = 'foregroundDeletion';
@@ -79,14 +81,11 @@ function decideFinalizers(
   { orphanDependents, propagationPolicy }: DeleteOptions,
   orphansByDefault: boolean,
 ): readonly string[] {
-  let asked: string | undefined = 'Background';
-  if (orphanDependents === undefined) asked = propagationPolicy;
-  else if (orphanDependents) asked = 'Orphan';
+  const legacyPolicy = orphanDependents ? 'Orphan' : 'Background';
+  const asked = orphanDependents === undefined ? propagationPolicy : legacyPolicy;
   const already = has.find((each) => each === orphanFinalizer || each === foregroundFinalizer);
-  let orphan: boolean;
-  if (asked !== undefined) orphan = asked === 'Orphan';
-  else if (already === undefined) orphan = orphansByDefault;
-  else orphan = already === orphanFinalizer;
+  const orphansUnlessAsked = already === undefined ? orphansByDefault : already === orphanFinalizer;
+  const orphan = asked === undefined ? orphansUnlessAsked : asked === 'Orphan';
   const foreground = asked === undefined ? already === foregroundFinalizer : asked === 'Foreground';
   const rest = has.filter((each) => each !== orphanFinalizer && each !== foregroundFinalizer);
   const next = [...rest];
@@ -115,4 +114,18 @@ export function findFailedPrecondition(
   if (uid !== '' && uid !== metadata.uid) return `${differs('UID', uid, metadata.uid)} deleted and then recreated`;
   if (resourceVersion === undefined || resourceVersion === metadata.resourceVersion || isMarked) return undefined;
   return `${differs('ResourceVersion', resourceVersion, metadata.resourceVersion)} modified`;
+}
+
+/** Returns `object`. Throws NotFound if it is missing, and Conflict if a precondition of the deletion fails. */
+export function requireDeletable(
+  target: Target,
+  object: StoredObject | undefined,
+  options: DeleteOptions,
+  isMarked: boolean,
+): StoredObject {
+  if (object === undefined) throw notFound(nameOf(target), target.name);
+  const mismatch = findFailedPrecondition(object, options, isMarked);
+  if (mismatch === undefined) return object;
+  // Only in this error does upstream name the kind instead of the resource.
+  throw conflict({ group: nameOf(target).group, resource: target.resource.declaration.kind }, target.name, mismatch);
 }

@@ -7,22 +7,13 @@ import type { Host } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
 import type { Admission } from '../admission/plugin.ts';
 import type { ApiserverEvent } from '../events.ts';
-import {
-  alreadyExists,
-  badRequest,
-  conflict,
-  generateNameConflict,
-  notFound,
-  resourceVersionTooLarge,
-  success,
-  plainError,
-} from '../status.ts';
+import { alreadyExists, badRequest, generateNameConflict, notFound, resourceVersionTooLarge, success, plainError } from '../status.ts';
 import { keyFor, type WatchCaches } from '../storage/watch-caches.ts';
 import type { Storage } from '../storage/storage.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
 import { terminatingDefinition } from '../apiextensions/terminating.ts';
 import { type UpdateOptions, admitUpdate } from './admit-update.ts';
-import { decideDeletion, isDeletable, type DeletionStep, findFailedPrecondition } from './deletion.ts';
+import { decideDeletion, findFailedPrecondition, isDeletable, requireDeletable } from './deletion.ts';
 import { type KindHooks, createOnUpdate, returnsDeleted, isShortLived } from './kind-hooks.ts';
 import { sameValue, withMeta, type ApiRequest, type DeleteOptions } from './request.ts';
 import { computeWarnings } from '../../../api/warnings/warnings.ts';
@@ -275,54 +266,45 @@ export class RestStore {
 
   *delete(request: ApiRequest, target: Target, options: DeleteOptions): Task<StoredObject | Status> {
     const { resource } = target;
-    const { declaration } = resource;
-    const of = nameOf(target);
     const key = storageKey(target);
     const dryRun = request.dryRun || (options.dryRun?.includes('All') ?? false);
-    let { object: current, isFromEtcd } = yield* this.readBase(target);
-    let admitted = false;
-    let updatedOnce = false;
+    let base = yield* this.readBase(target);
+    if (base.object !== undefined && !base.isFromEtcd && findFailedPrecondition(base.object, options, false) !== undefined)
+      base = { object: yield* this.storage.get(key), isFromEtcd: true };
+    let current = requireDeletable(target, base.object, options, false);
+    yield* this.admission.validate(admissionRequest(request, target, 'DELETE', undefined, current), request);
     for (;;) {
-      if (current === undefined) {
-        if (updatedOnce) return success(detailsOf(target, undefined));
-        throw notFound(of, target.name);
-      }
-      const mismatch = findFailedPrecondition(current, options, updatedOnce);
-      if (mismatch !== undefined) {
-        // Only in this error does upstream name the kind instead of the resource.
-        if (isFromEtcd) throw conflict({ group: of.group, resource: declaration.kind }, target.name, mismatch);
-        current = yield* this.storage.get(key);
-        isFromEtcd = true;
-        continue;
-      }
-      if (!admitted) {
-        yield* this.admission.validate(admissionRequest(request, target, 'DELETE', undefined, current), request);
-        admitted = true;
-      }
-      const step: DeletionStep = updatedOnce
-        ? { update: undefined, remove: true }
-        : decideDeletion(current, declaration.resource, declaration.group, options, this.host.clock.wallMs());
+      const step = decideDeletion(current, resource.declaration.resource, resource.declaration.group, options, this.host.clock.wallMs());
       if (dryRun) return step.remove ? this.deletedAnswer(target, current) : yield* readStorageForm(resource, step.update ?? current);
       if (step.update !== undefined && !sameValue(step.update, current)) {
         const written = yield* this.storage.write(key, step.update, Number(current.metadata.resourceVersion));
         if (!written.ok) {
-          current = written.current;
-          isFromEtcd = true;
+          current = requireDeletable(target, written.current, options, false);
           continue;
         }
         current = written.object;
-        isFromEtcd = true;
       }
       if (!step.remove) return yield* readStorageForm(resource, current);
-      updatedOnce = step.update !== undefined || updatedOnce;
       const removed = yield* this.storage.remove(key, current);
-      if (removed.ok) {
-        yield* this.afterDelete(target, removed.object);
-        return this.deletedAnswer(target, removed.object);
-      }
-      current = removed.current;
-      isFromEtcd = true;
+      if (removed.ok) return yield* this.finishDelete(target, removed.object);
+      if (step.update !== undefined) return yield* this.removeMarked(target, removed.current, options);
+      current = requireDeletable(target, removed.current, options, false);
     }
+  }
+
+  /** Retries the removal of an object that this request has already marked. It succeeds, too, if another client removes it first. */
+  private *removeMarked(target: Target, current: StoredObject | undefined, options: DeleteOptions): Task<StoredObject | Status> {
+    while (current !== undefined) {
+      const removed = yield* this.storage.remove(storageKey(target), requireDeletable(target, current, options, true));
+      if (removed.ok) return yield* this.finishDelete(target, removed.object);
+      current = removed.current;
+    }
+    return success(detailsOf(target, undefined));
+  }
+
+  private *finishDelete(target: Target, removed: StoredObject): Task<StoredObject | Status> {
+    yield* this.afterDelete(target, removed);
+    return this.deletedAnswer(target, removed);
   }
 
   /** A namespace is first marked; its controller empties it and then takes its finalizer away. */

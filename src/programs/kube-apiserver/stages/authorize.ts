@@ -25,9 +25,8 @@ export class Authorizer {
     const reasons: string[] = [];
     for (const mode of this.modes) {
       if (mode === 'AlwaysAllow') return { allowed: true, reason: '' };
-      let decision: Decision | undefined;
-      if (mode === 'Node') decision = this.node.authorize(attributes);
-      else if (mode === 'RBAC') decision = this.rbac.authorize(attributes);
+      if (mode !== 'Node' && mode !== 'RBAC') continue;
+      const decision = mode === 'Node' ? this.node.authorize(attributes) : this.rbac.authorize(attributes);
       if (decision?.allowed === true) return decision;
       if (decision !== undefined && decision.reason !== '') reasons.push(decision.reason);
     }

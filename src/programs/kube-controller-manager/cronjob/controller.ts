@@ -1,5 +1,6 @@
 // The CronJob controller: makes a Job each time its schedule comes due.
 import type { Job, CronJob } from '../../../api/generated/batch-v1.ts';
+import type { ObjectReference } from '../../../api/generated/core-v1.ts';
 import { definedFields } from '../../../api/meta/defined-fields.ts';
 import { canonicalText } from '../../../api/meta/hash.ts';
 import { formatTime, parseTime, rfc1123 } from '../../../api/meta/time.ts';
@@ -9,15 +10,6 @@ import type { ControllerContext } from '../shared/context.ts';
 import { controllerOf, keyOf, ownerRef, refs } from '../shared/objects.ts';
 import { isFinished } from '../job/decide.ts';
 import { nextTime, parseSchedule } from './schedule.ts';
-
-interface Reference {
-  readonly apiVersion?: string;
-  readonly kind?: string;
-  readonly name?: string;
-  readonly namespace?: string;
-  readonly uid?: string;
-  readonly resourceVersion?: string;
-}
 
 const scheduledAnnotation = 'batch.kubernetes.io/cronjob-scheduled-timestamp';
 /** A little after the minute, so that the clock has surely passed it. */
@@ -232,7 +224,7 @@ function named(cron: CronJob): CronJob {
   return { ...cron, apiVersion: 'batch/v1', kind: 'CronJob' };
 }
 
-function referenceTo({ metadata }: Job): Reference {
+function referenceTo({ metadata }: Job): ObjectReference {
   return {
     apiVersion: 'batch/v1',
     kind: 'Job',

@@ -119,9 +119,8 @@ export class Rollout {
 
   private *scaleAll(): Task<void> {
     const active = this.all.filter((set) => replicasOf(set) > 0);
-    let only: ReplicaSet | undefined;
-    if (active.length === 1) only = active[0];
-    else if (active.length === 0) only = this.newSet ?? [...this.oldSets].sort((a, b) => compare(revisionOf(b), revisionOf(a)))[0];
+    const newest = () => this.newSet ?? this.oldSets.toSorted((a, b) => compare(revisionOf(b), revisionOf(a)))[0];
+    const only = active.length > 1 ? undefined : (active[0] ?? newest());
     if (only !== undefined) {
       if (replicasOf(only) !== replicasOf(this.deployment)) yield* this.scale(only, replicasOf(this.deployment));
       return;

@@ -55,11 +55,7 @@ export function computeGroups(service: Service, pods: readonly Pod[], node: (nam
 }
 
 export interface SliceChanges {
-  readonly create: readonly {
-    readonly addressType: EndpointSlice['addressType'];
-    readonly ports: readonly EndpointPort[];
-    readonly endpoints: readonly Endpoint[];
-  }[];
+  readonly create: readonly (Omit<PortGroup, 'endpoints'> & { readonly endpoints: readonly Endpoint[] })[];
   readonly update: readonly EndpointSlice[];
   readonly remove: readonly EndpointSlice[];
 }

@@ -103,9 +103,8 @@ export function startNamespaceController(context: ControllerContext): void {
     if (left.items.length === 0) return undefined;
     const finalizers = left.items.flatMap(({ metadata }) => metadata.finalizers ?? []);
     const grace = resource.group === '' && resource.resource === 'pods' ? longestGrace(left.items as readonly Pod[]) : 0;
-    let seconds = 0;
-    if (grace > passedSeconds) seconds = grace;
-    else if (finalizers.length > 0) seconds = 15;
+    const finalizerSeconds = finalizers.length > 0 ? 15 : 0;
+    const seconds = grace > passedSeconds ? grace : finalizerSeconds;
     return {
       kind: resource.group === '' ? resource.resource : `${resource.resource}.${resource.group}`,
       count: left.items.length,

@@ -60,10 +60,8 @@ export class ScalingHistory {
     );
     const fastest = behavior === undefined ? Math.max(2 * current, 4) : Math.max(current, this.rateLimit(current, scaleUp ?? {}, 1, nowMs));
     const slowest = behavior === undefined ? 0 : Math.min(current, this.rateLimit(current, scaleDown ?? {}, -1, nowMs));
-    let ableToScale: ReasonAndMessage;
-    if (stabilized === wanted) ableToScale = ready;
-    else if (wanted >= current) ableToScale = scaleUpStabilized;
-    else ableToScale = scaleDownStabilized;
+    const heldBack = wanted >= current ? scaleUpStabilized : scaleDownStabilized;
+    const ableToScale = stabilized === wanted ? ready : heldBack;
     const answer = (replicas: number, limited: ReasonAndMessage): Limited => ({
       replicas,
       ableToScale,

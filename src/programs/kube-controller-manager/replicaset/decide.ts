@@ -62,7 +62,7 @@ export function computeStatus(input: StatusInput): ReplicaSetStatus {
   }
   const { failure } = input;
   let conditions: readonly Condition[] = input.old?.conditions ?? [];
-  // The first failure's words stay until it works again.
+  // The condition keeps the message of the first failure until a sync succeeds.
   if (failure !== undefined && findCondition(conditions, 'ReplicaFailure') === undefined)
     conditions = setCondition(
       conditions,

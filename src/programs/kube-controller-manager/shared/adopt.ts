@@ -51,21 +51,20 @@ export function* claimObjects<T extends ApiObject>(claim: Claim<T>): Task<readon
     else yield* release(claim, object);
   }
   if (deleting) return claimed;
-  let checked = false;
-  for (const object of informer.byIndex('owner', `orphan/${namespace}`)) {
-    if (object.metadata.deletionTimestamp !== undefined || !matchesSelector(selector, object.metadata.labels)) continue;
-    if (!checked) {
-      // The cache may be stale. A deleted or terminating owner must not adopt.
-      const fresh = yield* client.get(claim.ownerRef, namespace, owner.metadata.name);
-      if (fresh.metadata.uid !== owner.metadata.uid)
-        throw new RetryError(
-          `original ${reference.kind} ${namespace}/${owner.metadata.name} is gone: ` +
-            `got uid ${fresh.metadata.uid ?? ''}, wanted ${owner.metadata.uid ?? ''}`,
-        );
-      if (fresh.metadata.deletionTimestamp !== undefined)
-        throw new RetryError(`${namespace}/${owner.metadata.name} has just been deleted at ${fresh.metadata.deletionTimestamp}`);
-      checked = true;
-    }
+  const orphans = informer
+    .byIndex('owner', `orphan/${namespace}`)
+    .filter(({ metadata }) => metadata.deletionTimestamp === undefined && matchesSelector(selector, metadata.labels));
+  if (orphans.length === 0) return claimed;
+  // The cache may be stale. A deleted or terminating owner must not adopt.
+  const fresh = yield* client.get(claim.ownerRef, namespace, owner.metadata.name);
+  if (fresh.metadata.uid !== owner.metadata.uid)
+    throw new RetryError(
+      `original ${reference.kind} ${namespace}/${owner.metadata.name} is gone: ` +
+        `got uid ${fresh.metadata.uid ?? ''}, wanted ${owner.metadata.uid ?? ''}`,
+    );
+  if (fresh.metadata.deletionTimestamp !== undefined)
+    throw new RetryError(`${namespace}/${owner.metadata.name} has just been deleted at ${fresh.metadata.deletionTimestamp}`);
+  for (const object of orphans) {
     const patch = {
       metadata: { ownerReferences: [reference], uid: object.metadata.uid, ...(finalizer === undefined ? {} : { finalizers: [finalizer] }) },
     };

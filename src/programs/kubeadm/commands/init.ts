@@ -44,10 +44,7 @@ export const controlPlaneChecks = [
 function planOf(context: Context): ClusterPlan {
   const { flags, machine } = context;
   const given = flags.get('control-plane-endpoint');
-  let endpoint: string;
-  if (given === undefined) endpoint = `${machine.address}:6443`;
-  else if (given.includes(':')) endpoint = given;
-  else endpoint = `${given}:6443`;
+  const endpoint = given?.includes(':') ? given : `${given ?? machine.address}:6443`;
   const podCidr = flags.get('pod-network-cidr') ?? '';
   for (const cidr of [podCidr, flags.get('service-cidr') ?? defaultServiceCidr])
     if (cidr !== '' && !/^\d+\.\d+\.\d+\.\d+\/\d+$/.test(cidr))

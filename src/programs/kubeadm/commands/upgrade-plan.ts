@@ -1,11 +1,12 @@
 // kubeadm upgrade plan: the current and the target versions.
+import type { Pod } from '../../../api/generated/core-v1.ts';
 import type { ApiObject } from '../../../api/meta/object.ts';
 import type { ExitCode } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { parseVersion, releaseOf, releases } from '../../images/releases.ts';
 import { Failure, type Context } from '../context.ts';
 import { checkHealth, readConfiguration } from '../upgrade/phases.ts';
-import { componentPods, serverVersion, systemNamespace, tagOf, type NodeFacts, type Pod } from '../upgrade/versions.ts';
+import { componentPods, serverVersion, systemNamespace, tagOf, type NodeFacts } from '../upgrade/versions.ts';
 
 type Row = readonly [component: string, node: string, current: string, target: string];
 

@@ -1,4 +1,5 @@
 // Which versions a cluster runs, and which one it may be upgraded to: kubeadm's skew policies (phases/upgrade/policy.go), in its words.
+import type { Pod } from '../../../api/generated/core-v1.ts';
 import type { ApiObject } from '../../../api/meta/object.ts';
 import { isConditionTrue, type Condition } from '../../../api/meta/conditions.ts';
 import type { ApiClient, ResourceRef } from '../../../client/contract.ts';
@@ -9,11 +10,6 @@ import { nodesRef } from '../set-up.ts';
 
 export const podsRef: ResourceRef = { group: '', version: 'v1', resource: 'pods' };
 export const systemNamespace = 'kube-system';
-
-export type Pod = ApiObject & {
-  readonly spec?: { readonly nodeName?: string; readonly containers?: readonly { readonly image?: string }[] };
-  readonly status?: { readonly phase?: string };
-};
 
 type Node = ApiObject & {
   readonly status?: { readonly conditions?: readonly Condition[]; readonly nodeInfo?: { readonly kubeletVersion?: string } };

@@ -140,12 +140,10 @@ export interface DeleteSettings {
 export function* deleteAll(k: Kubectl, target: readonly DeleteTarget[], errors: unknown[], settings: DeleteSettings): Task<void> {
   const { flags } = k;
   const deleted: { doomed: DeleteTarget; uid: string }[] = [];
-  let warnedScope = false;
+  const firstClusterScoped = target.find(({ mapping }) => !mapping.namespaced);
   for (const each of target) {
-    if (!each.mapping.namespaced && k.target.namespaceGiven && !warnedScope) {
-      warnedScope = true;
+    if (each === firstClusterScoped && k.target.namespaceGiven)
       k.warn('deleting cluster-scoped resources, not scoped to the provided namespace');
-    }
     if (settings.dryRun === 'client') {
       printDeleted(k, each, settings);
       continue;

@@ -71,8 +71,7 @@ export const describeCommand: Command = {
         }
       } else errors.push(...found.errors);
     }
-    let first = true;
-    for (const info of infos) {
+    for (const [index, info] of infos.entries()) {
       const object = { apiVersion: apiVersionOf(info.mapping), ...info.object, kind: info.object.kind ?? info.mapping.kind };
       const kind = info.mapping.group === '' ? info.mapping.kind : `${info.mapping.kind}.${info.mapping.group}`;
       // Several objects are described without their events, unless they were asked for.
@@ -80,9 +79,7 @@ export const describeCommand: Command = {
       const events = wanted && !withoutEvents.has(kind) ? yield* eventsFor(k, object) : undefined;
       const text = yield* describerFor(info.mapping)({ k, mapping: info.mapping, object, events });
       if (byPrefix) k.out(`${text}\n`);
-      else if (first) k.out(text);
-      else k.out(`\n\n${text}`);
-      first = false;
+      else k.out(index === 0 ? text : `\n\n${text}`);
     }
     if (infos.length === 0 && errors.length === 0)
       k.err(

@@ -174,10 +174,7 @@ export const portForwardCommand: Command = {
               servicePort.port);
       }
       if (!(remote > 0)) throw new CommandError(`Pod '${pod.metadata.name}' does not have a named port '${remoteText}'`);
-      let local: number;
-      if (right === undefined) local = Number(left) || remote;
-      else if (left === '') local = 0;
-      else local = Number(left);
+      const local = right === undefined ? Number(left) || remote : Number(left);
       const listener = listen(k, local === 0 ? 30000 + k.host.random.below(2000) : local);
       k.line(`Forwarding from 127.0.0.1:${listener.port} -> ${remote}`);
       k.host.tasks.spawn(`forward-${remote}`, acceptAll(k, pod, listener, remote));

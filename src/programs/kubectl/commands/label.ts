@@ -111,11 +111,7 @@ function* changeMetadata(k: Kubectl, what: 'label' | 'annotation'): Task<void> {
         return false;
       });
       const added = Object.keys(additions).filter((key) => now[key] !== additions[key]);
-      let message = 'not labeled';
-      if (what !== 'label') message = 'annotated';
-      else if (added.length > 0) message = 'labeled';
-      else if (gone.length > 0) message = 'unlabeled';
-      if (what === 'label' && added.length === 0 && gone.length > 0 && flags.bool('overwrite')) message = 'labeled';
+      const message = what === 'label' ? labelOperation(added.length, gone.length, flags.bool('overwrite')) : 'annotated';
       const patch: Record<string, string | null> = {};
       for (const key of added) patch[key] = additions[key] as string;
       for (const key of gone) patch[key] = null;
@@ -176,3 +172,8 @@ export const annotateCommand: Command = {
     yield* changeMetadata(k, 'annotation');
   },
 };
+
+function labelOperation(added: number, removed: number, overwrite: boolean): string {
+  if (added + removed === 0) return 'not labeled';
+  return added > 0 || overwrite ? 'labeled' : 'unlabeled';
+}

@@ -1,4 +1,5 @@
 // The flag --overrides of kubectl run and kubectl expose.
+import { applyMergePatch } from '../../../api/meta/patch/merge-patch.ts';
 import { parseYaml, YamlError } from '../../../api/yaml/parse-yaml.ts';
 import { applyStrategicPatch } from '../../../api/meta/patch/strategic.ts';
 import { CommandError } from '../errors.ts';
@@ -17,16 +18,5 @@ export function withOverrides(k: Kubectl, object: Any): Any {
   }
   const type = k.flags.string('override-type');
   if (type === 'strategic') return applyStrategicPatch(object, patch, patchSchemaFor(object.apiVersion, object.kind));
-  return mergeJson(object, patch);
-}
-
-/** RFC 7396. */
-function mergeJson(base: Any, patch: Any): Any {
-  if (patch === null || typeof patch !== 'object' || Array.isArray(patch)) return patch;
-  const result: Any = base !== null && typeof base === 'object' && !Array.isArray(base) ? { ...base } : {};
-  for (const [key, value] of Object.entries(patch)) {
-    if (value === null) delete result[key];
-    else result[key] = mergeJson(result[key], value);
-  }
-  return result;
+  return applyMergePatch(object, patch);
 }

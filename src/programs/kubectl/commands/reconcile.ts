@@ -1,4 +1,5 @@
 // kubectl auth reconcile: roles get the rules they lack, bindings the subjects, and nothing else is touched.
+import type { PolicyRule } from '../../../api/generated/rbac-v1.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { ApiError } from '../../../client/api-error.ts';
 import { dryRunFlag, fileFlags, outputFlags, type Command } from '../command.ts';
@@ -11,13 +12,7 @@ import { filesGiven, readFiles } from '../manifest-files.ts';
 import { ResultPrinter } from '../printers/print-object.ts';
 import { dryRunOf, dryRunSuffix } from './act.ts';
 
-interface Rule {
-  readonly verbs?: readonly string[];
-  readonly apiGroups?: readonly string[];
-  readonly resources?: readonly string[];
-  readonly resourceNames?: readonly string[];
-  readonly nonResourceURLs?: readonly string[];
-}
+type Rule = Partial<PolicyRule>;
 
 const parts = ['verbs', 'apiGroups', 'resources', 'resourceNames', 'nonResourceURLs'] as const;
 const covers = (granted: readonly string[], wanted: readonly string[]): boolean =>
@@ -155,9 +150,7 @@ function* reconcileRole(k: Kubectl, info: Info, printer: ResultPrinter): Task<vo
   const relabelled =
     present !== undefined &&
     JSON.stringify([metadata.labels, metadata.annotations]) !== JSON.stringify([present.metadata.labels, present.metadata.annotations]);
-  let operation = '';
-  if (present === undefined) operation = 'create';
-  else if (missing.length > 0 || remove || relabelled) operation = 'update';
+  const operation = chooseOperation(present, missing.length > 0 || remove || relabelled);
   const object =
     present === undefined ? info.object : { ...present, metadata, rules: remove ? wanted : [...(present.rules ?? []), ...missing] };
   const answer = operation === '' ? present : yield* write(k, info, present, object);
@@ -185,10 +178,7 @@ function* reconcileBinding(k: Kubectl, info: Info, printer: ResultPrinter): Task
   const extra = before.filter((each) => !wanted.some((other) => subjectKey(other) === subjectKey(each)));
   const remove = k.flags.bool('remove-extra-subjects') && extra.length > 0;
   const subjects = [...(remove ? before.filter((each) => !extra.includes(each)) : before), ...missing];
-  let operation = '';
-  if (present === undefined) operation = 'create';
-  else if (isOther) operation = 'recreate';
-  else if (missing.length > 0 || remove) operation = 'update';
+  const operation = chooseOperation(present, missing.length > 0 || remove, isOther);
   const object = present === undefined || isOther ? { ...info.object, subjects } : { ...present, subjects };
   if (isOther) present = undefined;
   const answer = operation === '' ? present : yield* write(k, info, present, object);
@@ -196,4 +186,10 @@ function* reconcileBinding(k: Kubectl, info: Info, printer: ResultPrinter): Task
     ['missing subjects added', missing.map(subjectText)],
     [remove ? 'extra subjects removed' : 'extra subjects', operation === '' ? [] : extra.map(subjectText)],
   ]);
+}
+
+function chooseOperation(present: unknown, hasChanges: boolean, hasOtherRole = false): string {
+  if (present === undefined) return 'create';
+  if (hasOtherRole) return 'recreate';
+  return hasChanges ? 'update' : '';
 }

@@ -121,9 +121,8 @@ export const taintCommand: Command = {
             !additions.some((taint) => same(each, taint)),
         );
         const taints = [...additions, ...kept];
-        let operation: 'untainted' | 'tainted' | 'modified' = 'modified';
-        if (additions.length === 0) operation = 'untainted';
-        else if (removals.length === 0 && !flags.bool('overwrite')) operation = 'tainted';
+        const whenAdding = removals.length === 0 && !flags.bool('overwrite') ? 'tainted' : 'modified';
+        const operation = additions.length === 0 ? 'untainted' : whenAdding;
         let answer: Any = info.object;
         if (dryRun !== 'client')
           answer = yield* patchObject(

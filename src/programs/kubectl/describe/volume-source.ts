@@ -76,11 +76,7 @@ export function volumeSourceLines(volume: Any, persistent = false): string[] | u
       persistent && ['iscsi', 'rbd', 'cephfs', 'flexVolume', 'cinder'].includes(field)
         ? `&SecretReference{Name:${value?.name ?? ''},Namespace:${value?.namespace ?? ''},}`
         : `&LocalObjectReference{Name:${value?.name ?? ''},}`;
-    let text;
-    if (value === undefined) text = nothing;
-    else if (label === 'SecretRef') text = reference;
-    else if (label === 'TargetWWNs') text = value.join(', ');
-    else text = goValue(value);
+    const text = fieldText(label, value, nothing, reference);
     lines.push(label.endsWith('\t') ? `${label}${text}` : `${label}:\t${text}`);
   }
   if (field === 'csi') {
@@ -91,4 +87,11 @@ export function volumeSourceLines(volume: Any, persistent = false): string[] | u
     lines.push(`VolumeAttributes:\t${pairs.length === 0 ? '<none>' : `    ${pairs.join('\n        \t    ')}`}`);
   }
   return lines;
+}
+
+function fieldText(label: string, value: Any, nothing: string, reference: string): string {
+  if (value === undefined) return nothing;
+  if (label === 'SecretRef') return reference;
+  if (label === 'TargetWWNs') return value.join(', ');
+  return goValue(value);
 }

@@ -110,10 +110,7 @@ export function eventsSection(w: DescribeWriter, events: readonly Any[] | undefi
   w.line('  ----\t------\t----\t----\t-------');
   for (const event of goSort(events, (a, b) => (a.lastTimestamp ?? '') < (b.lastTimestamp ?? ''))) {
     const first = since(event.eventTime ?? event.firstTimestamp, nowMs);
-    let age = first;
-    if (event.series !== undefined && event.series !== null)
-      age = `${since(event.series.lastObservedTime, nowMs)} (x${event.series.count} over ${first})`;
-    else if ((event.count ?? 1) > 1) age = `${since(event.lastTimestamp, nowMs)} (x${event.count} over ${first})`;
+    const age = eventAge(event, first, nowMs);
     const field = event.involvedObject?.fieldPath ?? '';
     const source = event.source?.component || event.reportingComponent || event.reportingController || '';
     const fieldPrefix = field === '' ? '' : `${field}: `;
@@ -136,4 +133,11 @@ export const orNone = (text: string | undefined | null): string => (text === und
 export function controllerText(metadata: Any): string | undefined {
   const owner = (metadata.ownerReferences ?? []).find((each: Any) => each.controller === true);
   return owner === undefined ? undefined : `${owner.kind}/${owner.name}`;
+}
+
+function eventAge(event: Any, first: string, nowMs: number): string {
+  if (event.series !== undefined && event.series !== null)
+    return `${since(event.series.lastObservedTime, nowMs)} (x${event.series.count} over ${first})`;
+  if ((event.count ?? 1) > 1) return `${since(event.lastTimestamp, nowMs)} (x${event.count} over ${first})`;
+  return first;
 }

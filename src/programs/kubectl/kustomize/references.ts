@@ -36,10 +36,7 @@ export function renameReferences(value: Any, renames: Renames, key = ''): Any {
   if (value === null || typeof value !== 'object') return value;
   const result: Any = {};
   for (const [name, inner] of Object.entries(value)) {
-    let kind: string | undefined;
-    if (name === 'name' && typed.has(key)) kind = typeof value.kind === 'string' ? value.kind : undefined;
-    else if (name === 'name' && key !== 'metadata') kind = namedByParent[key];
-    else kind = namedByKey[name];
+    const kind = referencedKind(key, value, name);
     result[name] =
       kind !== undefined && typeof inner === 'string' ? (renames.get(`${kind}/${inner}`) ?? inner) : renameReferences(inner, renames, name);
   }
@@ -84,4 +81,11 @@ export function inLegacyOrder(objects: readonly Any[]): Any[] {
   const keyOf = (object: Any): string =>
     [object.apiVersion ?? '', object.kind ?? '', object.metadata?.namespace ?? '', object.metadata?.name ?? ''].join('~');
   return [...objects].sort((a, b) => rank(a.kind) - rank(b.kind) || ascending(keyOf(a), keyOf(b)));
+}
+
+/** The kind of object that the field `name` of `value` refers to. `key` is the field that holds `value`. */
+function referencedKind(key: string, value: Any, name: string): string | undefined {
+  if (name === 'name' && typed.has(key)) return typeof value.kind === 'string' ? value.kind : undefined;
+  if (name === 'name' && key !== 'metadata') return namedByParent[key];
+  return namedByKey[name];
 }

@@ -40,11 +40,9 @@ interface Piece {
 function cut(template: string): Piece[] {
   const pieces: Piece[] = [];
   let position = 0;
-  let trimNext = false;
   while (position < template.length) {
     const open = template.indexOf('{{', position);
     let text = template.slice(position, open < 0 ? template.length : open);
-    if (trimNext) text = text.replace(/^\s+/, '');
     if (open < 0) {
       pieces.push({ action: false, text });
       break;
@@ -55,25 +53,13 @@ function cut(template: string): Piece[] {
       inner++;
     }
     if (text !== '') pieces.push({ action: false, text });
-    let close = -1;
-    let quoteMark = '';
-    for (let i = inner; i < template.length; i++) {
-      const c = template[i] as string;
-      if (quoteMark !== '') {
-        if (c === '\\' && quoteMark === '"') i++;
-        else if (c === quoteMark) quoteMark = '';
-      } else if (c === '"' || c === '`') quoteMark = c;
-      else if (c === '}' && template[i + 1] === '}') {
-        close = i;
-        break;
-      }
-    }
-    if (close < 0) throw new TemplateError(quoteMark === '' ? 'unclosed action' : 'unterminated quoted string');
+    const close = findActionEnd(template, inner);
     let action = template.slice(inner, close);
-    trimNext = /\s-$/.test(action);
+    const trimNext = /\s-$/.test(action);
     if (trimNext) action = action.slice(0, -1);
     if (!/^\s*\/\*[\s\S]*\*\/\s*$/.test(action)) pieces.push({ action: true, text: action.trim() });
     position = close + 2;
+    while (trimNext && /\s/.test(template.charAt(position))) position++;
   }
   return pieces;
 }
@@ -262,16 +248,7 @@ export class GoTemplate {
     dot: unknown,
     scope: Map<string, unknown>,
   ): void {
-    let entries: (readonly [unknown, unknown])[] = [];
-    if (Array.isArray(value)) entries = value.map((item, index) => [BigInt(index), item] as const);
-    else if (value !== null && typeof value === 'object') {
-      const map = value as Record<string, unknown>;
-      entries = Object.keys(map)
-        .sort(compareBytes)
-        .map((key) => [key, map[key]] as const);
-    } else if (typeof value === 'bigint' || Number.isInteger(value))
-      entries = Array.from({ length: Number(value) }, (_, index) => [BigInt(index), BigInt(index)] as const);
-    else if (value !== undefined && value !== null) throw new TemplateError(`range can't iterate over ${goValue(value)}`);
+    const entries = rangeEntries(value);
     if (entries.length === 0) return this.walk(node.otherwise, dot, scope);
     for (const [key, item] of entries) {
       const [first, second] = node.pipeline.declare;
@@ -351,4 +328,27 @@ function follow(value: unknown, path: readonly string[], strict: boolean): unkno
     current = Object.hasOwn(current, name) ? (current as Record<string, unknown>)[name] : undefined;
   }
   return current;
+}
+
+/** The index of the first `}}` outside quotes. */
+function findActionEnd(template: string, inner: number): number {
+  let quoteMark = '';
+  for (let i = inner; i < template.length; i++) {
+    const c = template[i] as string;
+    if (quoteMark !== '') {
+      if (c === '\\' && quoteMark === '"') i++;
+      else if (c === quoteMark) quoteMark = '';
+    } else if (c === '"' || c === '`') quoteMark = c;
+    else if (c === '}' && template[i + 1] === '}') return i;
+  }
+  throw new TemplateError(quoteMark === '' ? 'unclosed action' : 'unterminated quoted string');
+}
+
+/** The keys and values that `{{range}}` visits. */
+function rangeEntries(value: unknown): (readonly [unknown, unknown])[] {
+  if (value === undefined || value === null) return [];
+  if (Array.isArray(value)) return value.map((item, index) => [BigInt(index), item]);
+  if (typeof value === 'object') return Object.entries(value).sort(([a], [b]) => compareBytes(a, b));
+  if (typeof value !== 'bigint' && !Number.isInteger(value)) throw new TemplateError(`range can't iterate over ${goValue(value)}`);
+  return Array.from({ length: Number(value) }, (_, index) => [BigInt(index), BigInt(index)]);
 }

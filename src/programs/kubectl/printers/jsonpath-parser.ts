@@ -163,19 +163,10 @@ export class Parser {
   private parseFilter(current: ListNode): void {
     this.position += 3;
     this.consume();
-    let begun = false;
-    let ended = false;
-    let pair = '';
-    for (;;) {
-      const c = this.next();
-      if (c === '' || c === '\n') throw new JsonPathError('unterminated filter');
-      if (c === '"' || c === "'") {
-        if (!begun) {
-          begun = true;
-          pair = c;
-        } else if (this.input[this.position - 2] !== '\\' && c === pair) ended = true;
-      } else if (c === ')' && begun === ended) break;
-    }
+    // As in client-go, only the first quoted string may contain a `)`.
+    const filter = /^[^"')\n]*(?:(["'])(?:(?!\1)[^\n]|(?<=\\)\1)*(?<!\\)\1[^)\n]*)?\)/.exec(this.input.slice(this.position));
+    if (filter === null) throw new JsonPathError('unterminated filter');
+    this.position += filter[0].length;
     if (this.next() !== ']') throw new JsonPathError('unclosed array expect ]');
     const text = this.consume().slice(0, -2);
     const match = /^([^!<>=]+)([!<>=]+)(.+?)$/.exec(text);

@@ -95,9 +95,7 @@ export function objectPrinter(k: Kubectl, formats = plainFormats): ObjectPrinter
 /** The line and column that Go reports: a field chain's second element, or a template call's name. */
 function placeOf(template: string, at: string | undefined): string {
   if (at === undefined) return '1';
-  let offset = 0;
-  if (at.startsWith('{{')) offset = at.indexOf('"');
-  else if (/^[.$]/.test(at)) offset = at.indexOf('.', 1);
+  const offset = errorOffsetIn(at);
   const before = template.slice(0, Math.max(0, template.indexOf(at)) + Math.max(0, offset)).split('\n');
   return `${before.length}:${before.at(-1)?.length}`;
 }
@@ -163,4 +161,11 @@ export class ResultPrinter {
     if (this.printer !== undefined) this.k.out(this.printer(object));
     else this.k.line(`${nameOf(object)} ${operation}`);
   }
+}
+
+/** Where Go's error points within the failed part of a template. */
+function errorOffsetIn(at: string): number {
+  if (at.startsWith('{{')) return at.indexOf('"');
+  if (/^[.$]/.test(at)) return at.indexOf('.', 1);
+  return 0;
 }

@@ -53,12 +53,9 @@ export const awk = applet('awk', function* (host, args) {
         );
       else if (assign !== null) {
         const now = Number(variables.get(assign[1] as string) ?? 0);
-        let result: string | number;
-        if (assign[2] === '=') result = value(assign[3] as string);
-        else if (assign[2] === '++') result = now + 1;
-        else if (assign[2] === '+=') result = now + Number(value(assign[3] as string));
-        else result = now - Number(value(assign[3] as string));
-        variables.set(assign[1] as string, result);
+        const operand = assign[2] === '++' ? 1 : value(assign[3] as string);
+        const sign = assign[2] === '++' || assign[2] === '+=' ? 1 : -1;
+        variables.set(assign[1] as string, assign[2] === '=' ? operand : now + sign * Number(operand));
       }
     }
     void value;
@@ -69,11 +66,8 @@ export const awk = applet('awk', function* (host, args) {
     const test = /^(\S+)\s*(==|!=|>=|<=|>|<|~|!~)\s*([\s\S]+)$/.exec(condition);
     if (test === null) return true;
     const fields = fieldsOf(line);
-    let left: string;
-    if (test[1] === 'NR') left = String(number);
-    else if (test[1] === 'NF') left = String(fields.length);
-    else if (test[1] === '$0') left = line;
-    else left = fields[Number((test[1] as string).slice(1)) - 1] ?? '';
+    const name = test[1] as string;
+    const left = String({ NR: number, NF: fields.length, $0: line }[name] ?? fields[Number(name.slice(1)) - 1] ?? '');
     const right = (test[3] as string)
       .trim()
       .replace(/^"(.*)"$/, '$1')

@@ -1,5 +1,5 @@
 // grep, and the translation of basic regular expressions that sed also uses.
-import { applet, eachLine, getopt, inputs, linesOf } from './applet.ts';
+import { applet, eachLine, getopt, inputs, linesOf, type Options } from './applet.ts';
 
 export const grep = applet('grep', function* (host, args) {
   const { flags, values, lists, operands } = getopt(args, 'e:m:A:B:C:');
@@ -7,11 +7,7 @@ export const grep = applet('grep', function* (host, args) {
   const invert = flags.has('v');
   let pattern: RegExp;
   try {
-    let text: string;
-    if (flags.has('F')) text = source.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
-    else if (flags.has('E') || flags.has('P')) text = source;
-    else text = basicToExtended(source);
-    text = text.replaceAll('\n', '|');
+    let text = toExtended(source, flags).replaceAll('\n', '|');
     if (flags.has('w')) text = `\\b(?:${text})\\b`;
     else if (flags.has('x')) text = `^(?:${text})$`;
     pattern = new RegExp(text, flags.has('i') ? 'i' : '');
@@ -73,4 +69,10 @@ export const grep = applet('grep', function* (host, args) {
 /** In basic expressions + ? | ( ) { } are plain unless escaped. */
 export function basicToExtended(source: string): string {
   return source.replace(/\\([+?|(){}])|([+?|(){}])/g, (_, escaped: string | undefined, bare: string | undefined) => escaped ?? `\\${bare}`);
+}
+
+function toExtended(source: string, flags: Options['flags']): string {
+  if (flags.has('F')) return source.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+  if (flags.has('E') || flags.has('P')) return source;
+  return basicToExtended(source);
 }

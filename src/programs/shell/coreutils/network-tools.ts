@@ -22,9 +22,8 @@ const nslookup = applet('nslookup', function* (host, args) {
   host.output.write(`Server:\t\t${server}\nAddress:\t${server}:53\n\n`);
   try {
     const reverse = isAddress(name);
-    let wanted: 'PTR' | 'A' | 'SRV' | 'TXT' = 'A';
-    if (reverse) wanted = 'PTR';
-    else if (type === 'SRV' || type === 'TXT' || type === 'PTR') wanted = type;
+    const forwardType = type === 'SRV' || type === 'TXT' || type === 'PTR' ? type : 'A';
+    const wanted = reverse ? 'PTR' : forwardType;
     const values = yield* resolve(host, reverse ? `${reverseName(name)}.` : name, wanted);
     for (const value of values) {
       if (reverse) host.output.write(`${reverseName(name)}\tname = ${value}\n`);

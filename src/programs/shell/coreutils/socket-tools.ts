@@ -28,9 +28,7 @@ const stateOf = ({ transport, remote }: SocketStatus, listening: string, establi
 const netstat = simple('netstat', (host, args) => {
   const letters = lettersOf(args);
   const owners = letters.includes('p');
-  let kind = 'w/o servers';
-  if (letters.includes('a')) kind = 'servers and established';
-  else if (letters.includes('l')) kind = 'only servers';
+  const kind = selectionText(letters);
   const ownerHeading = owners ? 'PID/Program name' : '';
   host.output.write(
     `Active Internet connections (${kind})\n` +
@@ -65,3 +63,9 @@ const ss = simple('ss', (host, args) => {
 });
 
 export const socketTools: readonly Program[] = [netstat, ss];
+
+function selectionText(letters: string): string {
+  if (letters.includes('a')) return 'servers and established';
+  if (letters.includes('l')) return 'only servers';
+  return 'w/o servers';
+}

@@ -137,11 +137,7 @@ const ps = simple('ps', (host) => {
 });
 
 const uname = simple('uname', (host, args) => {
-  let text = 'Linux';
-  if (args.includes('-a')) text = `Linux ${host.hostname} 6.12.0-terrarium #1 SMP x86_64 GNU/Linux`;
-  else if (args.includes('-r')) text = '6.12.0-terrarium';
-  else if (args.includes('-m')) text = 'x86_64';
-  else if (args.includes('-n')) text = host.hostname;
+  const text = unameText(host, args);
   host.output.write(`${text}\n`);
   return 0;
 });
@@ -321,3 +317,11 @@ export const systemTools: readonly Program[] = [
     return 0;
   }),
 ];
+
+function unameText(host: Host, args: readonly string[]): string {
+  if (args.includes('-a')) return `Linux ${host.hostname} 6.12.0-terrarium #1 SMP x86_64 GNU/Linux`;
+  if (args.includes('-r')) return '6.12.0-terrarium';
+  if (args.includes('-m')) return 'x86_64';
+  if (args.includes('-n')) return host.hostname;
+  return 'Linux';
+}

@@ -196,15 +196,7 @@ const printf = simple('printf', (host, args) => {
         if (whole === '%%') return '%';
         const size = width === '*' ? Number(rest[index++] ?? 0) : Number(width ?? 0);
         const value = rest[index++] ?? '';
-        let text = value;
-        if (verb === 'd' || verb === 'i' || verb === 'u') text = String(Math.trunc(Number(value) || 0));
-        else if (verb === 'x') text = (Math.trunc(Number(value)) || 0).toString(16);
-        else if (verb === 'X') text = (Math.trunc(Number(value)) || 0).toString(16).toUpperCase();
-        else if (verb === 'o') text = (Math.trunc(Number(value)) || 0).toString(8);
-        else if (verb === 'f') text = (Number(value) || 0).toFixed(Number(precision ?? 6));
-        else if (verb === 'c') text = value.slice(0, 1);
-        else if (verb === 'b') text = unescape(value);
-        else if (precision !== undefined) text = text.slice(0, Number(precision));
+        const text = formatArgument(verb, value, precision);
         if (text.length >= size) return text;
         return (flags ?? '').includes('-') ? text.padEnd(size) : text.padStart(size, (flags ?? '').includes('0') ? '0' : ' ');
       },
@@ -295,3 +287,16 @@ const hexdump = applet('hexdump', function* (host, args) {
 });
 
 export const textTools: readonly Program[] = [head, tail, grep, wc, sort, uniq, cut, tr, sed, seq, printf, base64, xargs, awk, hexdump];
+
+/** Applies one of printf's conversions, without padding. */
+function formatArgument(verb: string | undefined, value: string, precision: string | undefined): string {
+  if (verb === 'd' || verb === 'i' || verb === 'u') return String(Math.trunc(Number(value) || 0));
+  if (verb === 'x') return (Math.trunc(Number(value)) || 0).toString(16);
+  if (verb === 'X') return (Math.trunc(Number(value)) || 0).toString(16).toUpperCase();
+  if (verb === 'o') return (Math.trunc(Number(value)) || 0).toString(8);
+  if (verb === 'f') return (Number(value) || 0).toFixed(Number(precision ?? 6));
+  if (verb === 'c') return value.slice(0, 1);
+  if (verb === 'b') return unescape(value);
+  if (precision !== undefined) return value.slice(0, Number(precision));
+  return value;
+}

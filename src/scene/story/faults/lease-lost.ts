@@ -1,8 +1,9 @@
 // The leading scheduler or controller manager is frozen or killed: its lease runs out, and another takes over.
+import type { Pod } from '../../../api/generated/core-v1.ts';
 import type { TraceEvent } from '../../../kernel/world.ts';
 import type { Sentence } from '../../../session/protocol.ts';
 import type { ObjectChange } from '../../folds/etcd.ts';
-import type { StoredPod } from '../../folds/stored-object.ts';
+import type {} from '../../folds/stored-object.ts';
 import type { TracedEvent } from '../../describe-event.ts';
 import { followersOf } from '../leaders.ts';
 import { listOf, shortMachine, shortPod } from '../names.ts';
@@ -89,7 +90,7 @@ export class LeaseLost extends Teller {
   override changed(event: TraceEvent, { parts, after, before }: ObjectChange): void {
     if (parts.resource !== 'pods' || before !== null || after === null || this.program !== 'kube-scheduler' || this.has('successor'))
       return;
-    if ((after as StoredPod).spec?.nodeName !== undefined || !this.once('waiting')) return;
+    if ((after as Pod).spec?.nodeName !== undefined || !this.once('waiting')) return;
     const pod = `${parts.namespace}/${parts.name}`;
     this.tell(event, this.beats[0] ?? '', 'lease.pod-waits', { pod: shortPod(pod) }, [podThing(pod)]);
   }

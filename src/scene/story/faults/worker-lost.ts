@@ -1,8 +1,9 @@
 // A worker is off or unreachable. Its pods are replaced after two timers: the node grace period and the toleration.
+import type { Pod } from '../../../api/generated/core-v1.ts';
 import type { TraceEvent } from '../../../kernel/world.ts';
 import type { Sentence } from '../../../session/protocol.ts';
 import type { ObjectChange } from '../../folds/etcd.ts';
-import type { StoredPod } from '../../folds/stored-object.ts';
+import type {} from '../../folds/stored-object.ts';
 import type { PodRecord } from '../../records.ts';
 import type { TracedEvent } from '../../describe-event.ts';
 import { listOf, shortMachine, shortPod } from '../names.ts';
@@ -150,7 +151,7 @@ export class WorkerLost extends Teller {
         (after as Slices).endpoints?.some((each) => each.nodeName === this.node && each.conditions?.ready === false) === true;
     if (parts.resource === 'nodes' && parts.name === this.node && this.has('returned')) this.judgeReady(event);
     if (parts.resource !== 'pods') return;
-    const pod = after as StoredPod;
+    const pod = after as Pod;
     const name = `${parts.namespace}/${parts.name}`;
     if (pod.spec?.nodeName === this.node) {
       const seconds = (after as Tolerations).spec?.tolerations?.find(

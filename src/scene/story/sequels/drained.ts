@@ -1,7 +1,8 @@
 // A node is drained: it is cordoned and its pods are evicted one by one, unless a disruption budget blocks that.
+import type { Pod } from '../../../api/generated/core-v1.ts';
 import type { TraceEvent } from '../../../kernel/world.ts';
 import type { ObjectChange } from '../../folds/etcd.ts';
-import type { StoredPod } from '../../folds/stored-object.ts';
+import type {} from '../../folds/stored-object.ts';
 import type { TracedEvent } from '../../describe-event.ts';
 import { listOf, shortMachine, shortPod } from '../names.ts';
 import { machineThing, partThing, podThing } from '../story.ts';
@@ -74,7 +75,7 @@ export class Drained extends Sequel {
   override changed(event: TraceEvent, { parts, before, after }: ObjectChange): void {
     if (parts.resource !== 'pods') return;
     const name = `${parts.namespace}/${parts.name}`;
-    const pod = (after ?? before) as StoredPod;
+    const pod = (after ?? before) as Pod;
     const owners = pod.metadata?.ownerReferences?.map((owner) => owner.uid) ?? [];
     if (pod.spec?.nodeName === this.node && pod.metadata?.deletionTimestamp !== undefined) {
       if (!this.left.has(name) && this.left.size > 0 && this.teller.has('budget') && this.teller.once('budget-allows'))

@@ -50,11 +50,7 @@ export class RequestMaker {
       'DELETE',
     ] as const);
     const name = chance(random, 0.9) ? pick(random, names) : pick(random, nastyNames);
-    let onCollection: boolean;
-    if (method === 'POST') onCollection = chance(random, 0.95);
-    else if (method === 'DELETE') onCollection = chance(random, 0.05);
-    else if (method === 'GET') onCollection = chance(random, 0.6);
-    else onCollection = chance(random, 0.03);
+    const onCollection = chance(random, { POST: 0.95, DELETE: 0.05, GET: 0.6 }[method as string] ?? 0.03);
     const path = this.path(kind, onCollection ? undefined : name);
     const query = this.query(method);
     const headers = this.headers();
@@ -154,10 +150,7 @@ export class RequestMaker {
 
   private object(kind: SampleKind, name: string, path: string): Json {
     const { random } = this;
-    let value: Json;
-    if (path.endsWith('/scale')) value = { apiVersion: 'autoscaling/v1', kind: 'Scale', metadata: { name }, spec: { replicas: 3 } } as Json;
-    else if (path.endsWith('/eviction')) value = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name } } as Json;
-    else value = sampleOf(random, kind, name);
+    let value = validBody(random, path, kind, name);
     const times = chance(random, 0.45) ? 0 : 1 + random.below(3);
     for (let i = 0; i < times; i++) value = spoil(random, value);
     return value;
@@ -278,4 +271,10 @@ function encode(text: string): string {
   } catch {
     return '%ed%a0%80';
   }
+}
+
+function validBody(random: Random, path: string, kind: SampleKind, name: string): Json {
+  if (path.endsWith('/scale')) return { apiVersion: 'autoscaling/v1', kind: 'Scale', metadata: { name }, spec: { replicas: 3 } } as Json;
+  if (path.endsWith('/eviction')) return { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name } } as Json;
+  return sampleOf(random, kind, name);
 }

@@ -164,9 +164,7 @@ function kindOf(
 
 function optionsJson({ operation, dryRun }: AdmissionRequest): Json {
   if (operation === 'CONNECT') return null;
-  let kind = 'DeleteOptions';
-  if (operation === 'CREATE') kind = 'CreateOptions';
-  else if (operation === 'UPDATE') kind = 'UpdateOptions';
+  const kind = { CREATE: 'CreateOptions', UPDATE: 'UpdateOptions', DELETE: 'DeleteOptions' }[operation];
   return { kind, apiVersion: 'meta.k8s.io/v1', ...(dryRun ? { dryRun: ['All'] } : {}) };
 }
 

@@ -22,10 +22,7 @@ export function* collectParams(
   const { declaration } = resource;
   if (!declaration.namespaced && (ref.namespace ?? '') !== '')
     return 'paramRef.namespace must not be provided for a cluster-scoped `paramKind`';
-  let namespace: string;
-  if (!declaration.namespaced) namespace = '';
-  else if ((ref.namespace ?? '') !== '') namespace = ref.namespace as string;
-  else namespace = request.namespace;
+  const namespace = declaration.namespaced ? ref.namespace || request.namespace : '';
   if (declaration.namespaced && namespace === '')
     return 'cannot use namespaced paramRef in policy binding that matches cluster-scoped resources';
   const cache = watchCaches.cache(declaration.storagePrefix);

@@ -1,5 +1,6 @@
 // Calls a webhook: AdmissionReview over HTTPS to a Service's cluster IP or a URL, with the CA that its configuration names.
 import type { Webhook } from '../../../../api/admissionregistration/types.ts';
+import type { ServiceSpec } from '../../../../api/generated/core-v1.ts';
 import { decodeBase64 } from '../../../../api/meta/base64.ts';
 import type { Host } from '../../../../kernel/host.ts';
 import { NetworkError } from '../../../../kernel/network/network-error.ts';
@@ -86,12 +87,7 @@ export class WebhookCaller {
     const found = this.watchCaches.cache('services/specs').get(keyFor('services/specs', namespace, name));
     const fail = (why: string): WebhookError => new WebhookError(`failed to call webhook: Post ${JSON.stringify(url)}: ${why}`);
     if (found === undefined) throw fail(`service ${JSON.stringify(name)} not found`);
-    const spec = found['spec'] as {
-      readonly type?: string;
-      readonly clusterIP?: string;
-      readonly externalName?: string;
-      readonly ports?: readonly { readonly port: number }[];
-    };
+    const spec = found['spec'] as ServiceSpec;
     if (spec.type === 'ExternalName') return `${spec.externalName ?? ''}:${port}`;
     if ((spec.clusterIP ?? '') === '' || spec.clusterIP === 'None')
       throw fail(`service type ${JSON.stringify(spec.type ?? 'ClusterIP')} is not supported`);

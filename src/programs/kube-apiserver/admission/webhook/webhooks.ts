@@ -174,10 +174,8 @@ function* ask(
 
 function denied(name: string, result: Partial<Status>): ApiError {
   const by = `admission webhook ${JSON.stringify(name)} denied the request`;
-  let message: string;
-  if (result.message) message = `${by}: ${result.message}`;
-  else if (result.reason) message = `${by}: ${result.reason}`;
-  else message = `${by} without explanation`;
+  const explanation = result.message || result.reason;
+  const message = explanation ? `${by}: ${explanation}` : `${by} without explanation`;
   const code = result.code !== undefined && result.code >= 400 ? result.code : 400;
   return new ApiError({
     kind: 'Status',

@@ -17,10 +17,7 @@ function parsePorts(k: Kubectl): Any[] {
     const number = Number(port);
     if (!/^\d+$/.test(port) || number > 65535)
       throw new CommandError(`strconv.ParseUint: parsing "${port}": ${/^\d+$/.test(port) ? 'value out of range' : 'invalid syntax'}`);
-    let targetPort: string | number;
-    if (target === undefined) targetPort = number;
-    else if (/^\d+$/.test(target)) targetPort = Number(target);
-    else targetPort = target;
+    const targetPort = /^\d+$/.test(target ?? '') ? Number(target) : (target ?? number);
     if (typeof targetPort === 'number' && (targetPort < 1 || targetPort > 65535))
       throw new CommandError('must be between 1 and 65535, inclusive');
     const nodePort = k.flags.has('node-port') ? k.flags.int('node-port') : 0;

@@ -97,10 +97,8 @@ function* importFrom(k: Kubectl): Task<Any[]> {
   const mapping = yield* k.discovery.find(type);
   const object: Any = yield* k.call('GET', k.path(mapping, k.namespace, name));
   const keys = k.flags.list('keys');
-  let ref: string | undefined;
-  if (mapping.kind === 'Secret') ref = 'secretKeyRef';
-  else if (mapping.kind === 'ConfigMap') ref = 'configMapKeyRef';
-  if (ref === undefined) throw new CommandError(`unsupported resource specified in --from`);
+  if (mapping.kind !== 'Secret' && mapping.kind !== 'ConfigMap') throw new CommandError('unsupported resource specified in --from');
+  const ref = mapping.kind === 'Secret' ? 'secretKeyRef' : 'configMapKeyRef';
   return Object.keys(object.data ?? {})
     .sort()
     .filter((key) => keys.length === 0 || keys.includes(key))
