@@ -34,10 +34,7 @@ test('a ten-minute run has the same hash in Node and in Chromium', async ({ page
   expect(chromium).toBe(node);
 });
 
-test('a cluster boots without the code for what people do, and says so when it is asked to do something', async ({
-  page,
-  context,
-}, info) => {
+test('a cluster boots without the lazily loaded code, and refuses commands until it arrives', async ({ page, context }, info) => {
   test.skip(info.project.name !== 'desktop-en', 'one browser is enough');
   await context.route('**/assets/tools-*.js', (route) => route.abort());
   const terrarium = new Terrarium(page, info.project.name);

@@ -44,7 +44,7 @@ describe('defaults', () => {
       },
     });
   });
-  it('of a job without labels: its template’s, and with them what its pods get', () => {
+  it('of a job without labels: it gets the labels of its pod template', () => {
     const spec = { template: template({ app: 'a' }, { restartPolicy: 'Never' }) };
     expect(make('batch/v1', 'Job', { spec }).metadata.labels).toEqual({
       app: 'a',
@@ -72,7 +72,7 @@ describe('defaults', () => {
   it('of secrets: stringData becomes data', () => {
     expect(make('v1', 'Secret', { stringData: { a: 'b' } })).toMatchObject({ type: 'Opaque', data: { a: 'Yg==' } });
   });
-  it('settle: a second time changes nothing', () => {
+  it('are idempotent', () => {
     for (const [apiVersion, kind, spec] of [
       ['apps/v1', 'Deployment', workload],
       ['apps/v1', 'StatefulSet', workload],

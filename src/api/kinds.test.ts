@@ -164,7 +164,7 @@ describe('refusals in Kubernetes’ words', () => {
   it.each(rows)('%s', (_, apiVersion, kind, parts, expected) => expect(refusals(apiVersion, kind, parts)).toEqual(expected));
 });
 
-describe('what the server counts', () => {
+describe('counters that the server maintains', () => {
   it('the changes of a daemon set’s template, in an annotation', () => {
     const declaration = findKind('apps/v1', 'DaemonSet');
     const annotation = 'deprecated.daemonset.template.generation';
@@ -189,7 +189,7 @@ describe('what the server counts', () => {
   });
 });
 
-describe('what an update may not change', () => {
+describe('immutable fields', () => {
   it('selector of a deployment', () => {
     expect(
       updates('apps/v1', 'Deployment', { spec: workload }, (old) => ({
@@ -229,7 +229,7 @@ describe('what an update may not change', () => {
       'data: Forbidden: field is immutable when `immutable` is set',
     ]);
   });
-  it('but a service may change its type: what only the old one needed goes', () => {
+  it('a service may change its type, which drops the fields of the old type', () => {
     const spec = { type: 'NodePort', ports: [{ port: 80, nodePort: 30_080 }], clusterIP: '10.96.0.5', clusterIPs: ['10.96.0.5'] };
     expect(updates('v1', 'Service', { spec }, (old) => ({ ...old, spec: { ...old.spec, type: 'ClusterIP' } }))).toEqual([]);
     expect(
@@ -239,7 +239,7 @@ describe('what an update may not change', () => {
       })),
     ).toEqual(["spec.ports[0].nodePort: Forbidden: may not be used when `type` is 'ClusterIP'"]);
   });
-  it('but what was allocated may be left out', () => {
+  it('an update may omit allocated values', () => {
     const spec = { ports: [{ port: 80 }], clusterIP: 'None', clusterIPs: ['None'] };
     expect(updates('v1', 'Service', { spec }, (old) => ({ ...old, spec: { ports: [{ port: 81 }], clusterIP: 'None' } }))).toEqual([]);
     expect(updates('v1', 'Service', { spec }, (old) => ({ ...old, spec: { ports: [{ port: 81 }] } }))).toEqual([]);
@@ -253,7 +253,7 @@ describe('what an update may not change', () => {
       'spec.clusterIPs[0]: Invalid value: ["10.96.77.77"]: may not change once set',
     ]);
   });
-  it('finalizers of what is going', () => {
+  it('finalizers of a terminating object', () => {
     const metadata = { deletionTimestamp: '2026-01-01T00:00:00Z', finalizers: ['example.com/one'] };
     expect(
       updates('v1', 'ConfigMap', { metadata }, (old) => ({

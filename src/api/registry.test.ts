@@ -22,7 +22,7 @@ describe('kinds', () => {
     }
   });
 
-  it('do not share a place in the store, but for the two shapes of events and autoscalers', () => {
+  it('have distinct storage prefixes, except the two versions of events and autoscalers', () => {
     const places = kinds.filter((kind) => kind.verbs.includes('watch')).map((kind) => kind.storagePrefix);
     expect(places.filter((place, index) => places.indexOf(place) !== index)).toEqual(['horizontalpodautoscalers', 'events']);
   });

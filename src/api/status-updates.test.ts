@@ -99,7 +99,7 @@ describe('a pod', () => {
   const ended = (name: string, exitCode = 0): Loose => ({ name, state: { terminated: { exitCode } } });
   const running = (name: string): Loose => ({ name, state: { running: {} } });
 
-  it('does not start again what has ended for good', () => {
+  it('cannot restart a container that has terminated for good', () => {
     const stays = (part: string, index = 0): string =>
       `status.${part}[${index}].state: Forbidden: may not be transitioned to non-terminated state`;
     expect(of({ containerStatuses: [running('c')] }, { containerStatuses: [ended('c')] })).toEqual([]);
@@ -116,7 +116,7 @@ describe('a pod', () => {
     ]);
   });
 
-  it('keeps its class, and is nominated for a node that can be', () => {
+  it('keeps its QoS class, and needs a valid nominated node name', () => {
     expect(of({ qosClass: 'Guaranteed' })).toEqual(['status.qosClass: Invalid value: "Guaranteed": field is immutable']);
     expect(of({ nominatedNodeName: 'Node_1' })[0]).toMatch(
       /^status\.nominatedNodeName: Invalid value: "Node_1": a lowercase RFC 1123 subdomain/,
@@ -153,7 +153,7 @@ describe('a Job', () => {
   const conditions = (...types: string[]): readonly Loose[] => types.map((type) => ({ type, status: 'True' }));
   const [noon, one] = ['2026-01-01T12:00:00Z', '2026-01-01T13:00:00Z'];
 
-  it('ends once, at a time, with nothing left to do', () => {
+  it('finishes once, with a completion time and no pods left', () => {
     expect(
       of(
         { conditions: conditions('SuccessCriteriaMet', 'Complete'), startTime: noon, completionTime: one, succeeded: 4 },
@@ -181,7 +181,7 @@ describe('a Job', () => {
     ]);
   });
 
-  it('does not count backwards, nor begin anew', () => {
+  it('cannot lower its counters or start again', () => {
     expect(of({ succeeded: 1, failed: 0 }, { succeeded: 2, failed: 1 })).toEqual([
       'status.failed: Invalid value: 0: cannot decrease the failed counter',
       'status.succeeded: Invalid value: 1: cannot decrease the succeeded counter',
@@ -195,7 +195,7 @@ describe('a Job', () => {
     ]);
   });
 
-  it('names indexes that it has, in order, in one list only', () => {
+  it('lists valid indexes in order, each in one list only', () => {
     const indexed = { completionMode: 'Indexed', backoffLimitPerIndex: 1 };
     expect(of({ completedIndexes: '0,2-3' }, {}, indexed)).toEqual([]);
     expect(of({ completedIndexes: '0' })).toEqual([
@@ -219,10 +219,10 @@ describe('a Job', () => {
   });
 });
 
-describe('a place to reach something', () => {
+describe('a load balancer status', () => {
   const balancer = (...ingress: Loose[]): Loose => ({ loadBalancer: { ingress } });
 
-  it("of a Service is a load balancer's", () => {
+  it('of a Service requires the type LoadBalancer', () => {
     const of = (status: Loose, type = 'LoadBalancer'): readonly string[] => problems('Service', status, {}, { spec: { type } });
     expect(of(balancer({ ip: '1.2.3.4', ipMode: 'VIP' }, { hostname: 'a.example.com' }))).toEqual([]);
     expect(of(balancer({ ip: '1.2.3.4' }), 'NodePort')).toEqual([
@@ -246,7 +246,7 @@ describe('a place to reach something', () => {
 });
 
 describe('others', () => {
-  it('a Node has whole things whole, and each address once', () => {
+  it('a Node needs whole numbers for countable resources, and unique addresses', () => {
     expect(
       problems('Node', {
         capacity: { cpu: '3800m', memory: '8Gi', pods: '110', 'example.com/gpu': '2' },
@@ -284,7 +284,7 @@ describe('others', () => {
     expect(problems('Namespace', { phase: 'Terminating' }, {}, deleted)).toEqual([]);
   });
 
-  it('conditions are of their form', () => {
+  it('conditions must be well-formed', () => {
     const good = { type: 'Ready', status: 'True', reason: 'Fine', lastTransitionTime: '2026-01-01T00:00:00Z' };
     expect(problems('PodDisruptionBudget', { conditions: [good] })).toEqual([]);
     const told = problems('ValidatingAdmissionPolicy', {
@@ -310,7 +310,7 @@ describe('others', () => {
     );
   });
 
-  it('metadata that comes with a status is looked at', () => {
+  it('metadata in a status update is validated', () => {
     const declaration = kinds.find(({ kind }) => kind === 'PersistentVolume');
     const volume = (labels: Loose): ApiObject =>
       ({ kind: 'PersistentVolume', apiVersion: 'v1', metadata: { name: 'x', labels }, spec: {}, status: {} }) as unknown as ApiObject;

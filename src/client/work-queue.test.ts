@@ -56,7 +56,7 @@ describe('work queue', () => {
       }),
     ).toEqual([[5, 15, 35, 75, 155], 5, 0]);
   });
-  it('ends its takers', () => {
+  it('releases waiting workers on shutdown', () => {
     expect(
       runTask(function* (host) {
         const queue = createWorkQueue(host, 'q');

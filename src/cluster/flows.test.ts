@@ -277,7 +277,7 @@ describe.skipIf(!existsSync(folder))('the requests that follow', () => {
     expect(others(made('delete-pod'))).toEqual(others(recorded('drain')));
   });
 
-  test('come after what they follow from', () => {
+  test('come after their causes', () => {
     const firstOf = (requests: readonly Request[], kind: string): number => requests.find((each) => kindOf(each) === kind)?.atMs ?? NaN;
     const wrong = order.filter(
       ([flow, cause, effect]) =>

@@ -30,7 +30,7 @@ describe('kubectl cp', () => {
     );
   });
 
-  it('names a folder anew where there is none of that name, and takes one file', () => {
+  it('creates a missing target folder, and copies a single file', () => {
     expect(shell('cd /root && kubectl cp site box:/tmp/other && kubectl exec box -- cat /tmp/other/index.html')).toBe('hello\n');
     expect(
       shell(
@@ -51,7 +51,7 @@ describe('kubectl cp', () => {
 });
 
 describe('kubectl proxy', () => {
-  it('serves the API, and a watch of it, to whoever asks on the laptop', () => {
+  it('serves the API and its watches on the laptop', () => {
     const output = shell(
       'kubectl proxy --www=/root/site & sleep 1; curl -s localhost:8001/api/v1/namespaces/default/pods/box/status; ' +
         'echo; curl -s localhost:8001/static/index.html; ' +
@@ -63,7 +63,7 @@ describe('kubectl proxy', () => {
     expect(output).toMatch(/"type": ?"ADDED"/);
   });
 
-  it('lets through what it was told to, below the prefix it was told', () => {
+  it('applies its path filters and its prefix', () => {
     const output = shell(
       'kubectl proxy --port=8002 --api-prefix=/custom/ --reject-paths=secrets & sleep 1; for p in /custom/version /version ' +
         '/custom/api/v1/secrets /custom/api/v1/nothing; do curl -s -o /dev/null -w "%{http_code}\\n' +
@@ -86,7 +86,7 @@ describe('kubectl', () => {
     );
   });
 
-  it('makes what was got elsewhere anew, and shows managed fields to paths', () => {
+  it('recreates an exported object, and shows managed fields to jsonpath', () => {
     expect(
       shell(
         'kubectl create configmap once --from-literal=a=b -o yaml > /root/once.yaml; kubectl delete cm once; ' +
@@ -152,7 +152,7 @@ describe('kubectl', () => {
     );
   });
 
-  it('restores what a forced apply could not replace', () => {
+  it('restores the object when a forced apply fails', () => {
     const service = (ip: string): string =>
       `{"apiVersion":"v1","kind":"Service","metadata":{"name":"kept"},"spec":{"clusterIP":"${ip}","ports":[{"port":80}]}}`;
     expect(
@@ -163,7 +163,7 @@ describe('kubectl', () => {
     ).toMatch(/^service\/kept created\nThe Service "kept" is invalid: .*current range\nNone$/);
   });
 
-  it('does what it can of several files', () => {
+  it('continues with the other files after an error', () => {
     shell(
       'mkdir /root/some && echo \'{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"fine"}}\' > ' +
         '/root/some/a.json && echo \'{"apiVersion":"v1"}\' > /root/some/b.json && kubectl apply -f /root/some/a.json',

@@ -16,7 +16,7 @@ function shell(world: World, line: string): string {
 const apply = (world: World, yaml: string): string => shell(world, `kubectl apply -f - <<'EOF'\n${yaml}EOF\n`);
 
 describe('metrics-server', () => {
-  it('gives kubectl top its figures, and a reader of one namespace no others', () => {
+  it('serves kubectl top, and limits a namespaced reader to that namespace', () => {
     const { world } = createCluster('default', { seed: 3, nodes: 2 });
     world.run(60_000);
     expect(shell(world, 'kubectl top nodes')).toBe('error: Metrics API not available\n');

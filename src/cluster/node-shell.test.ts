@@ -31,10 +31,10 @@ beforeAll(() => {
 });
 
 describe('ssh', () => {
-  it('runs one command and ends as it does', () => {
+  it('runs one command and returns its exit code', () => {
     expect(shell('ssh w1-k8s hostname; ssh w1-k8s "exit 3"; echo $?')).toBe('w1-k8s\n3\n');
   });
-  it('is a shell there until exit', () => {
+  it('opens a remote shell until exit', () => {
     const session = start('ssh w1-k8s; hostname');
     for (const line of ['cd /tmp\n', 'hostname\n', 'exit\n']) {
       world.run(world.nowMs + 1000);
@@ -45,7 +45,7 @@ describe('ssh', () => {
       'root@w1-k8s:~# root@w1-k8s:/tmp# w1-k8s\nroot@w1-k8s:/tmp# logout\nConnection to w1-k8s closed.\nlaptop\n',
     );
   });
-  it('says why it cannot', () => {
+  it('explains a failed connection', () => {
     expect(shell('ssh nowhere')).toBe('ssh: Could not resolve hostname nowhere: Name or service not known\n');
     expect(shell('ssh docker.io')).toBe('ssh: connect to host docker.io port 22: Connection refused\n');
     world.machine('w2-k8s').powerOff();

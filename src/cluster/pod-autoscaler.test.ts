@@ -10,7 +10,7 @@ const metricsServer = readFileSync(new URL('../ui/panels/editor/examples/metrics
 const example = readFileSync(new URL('../ui/panels/editor/examples/autoscaling.yaml', import.meta.url), 'utf8');
 
 describe('horizontal pod autoscaling', () => {
-  it('says why it cannot, then follows the load', () => {
+  it('reports missing metrics, then follows the load', () => {
     const { world } = createCluster('default', { seed: 5, nodes: 2 });
     world.run(60_000);
     const shell = (script: string): string => sh(world, 'laptop', script);

@@ -7,7 +7,7 @@ const plan = (machines: readonly string[]): PlannedFault[] =>
   machines.map((machine, n) => ({ atMs: n * 1000, fault: { kind: 'power', machine, forMs: 8000 } }));
 const machinesOf = (faults: readonly PlannedFault[]): string[] => faults.map(({ fault }) => ('machine' in fault ? fault.machine : ''));
 
-it('leaves exactly what a failure needs, in its order, and no longer than it needs', () => {
+it('keeps only the faults that a failure needs, in order and as short as possible', () => {
   const faults = plan(['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h']);
   const fails = (candidate: readonly PlannedFault[]): boolean => {
     const machines = machinesOf(candidate);
@@ -23,7 +23,7 @@ it('leaves exactly what a failure needs, in its order, and no longer than it nee
   expect(runs).toBeLessThanOrEqual(80);
 });
 
-it('always ends with something that fails, within its runs', () => {
+it('always returns a failing case within its budget of runs', () => {
   fc.assert(
     fc.property(
       fc.uniqueArray(fc.integer({ min: 0, max: 19 }), { minLength: 1, maxLength: 5 }),

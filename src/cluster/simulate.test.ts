@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { drawScenario } from './scenario.ts';
 import { simulate } from './simulate.ts';
 
-describe('a seed of trouble', () => {
+describe('a seeded run with faults', () => {
   for (const seed of [1, 13]) {
     it(`${seed} on ha breaks nothing, and the cluster recovers`, () => {
       const result = simulate({ preset: 'ha', faultMs: 60_000, seed });

@@ -101,7 +101,7 @@ describe('volumes', () => {
     expect(shell('kubectl get pods -n local-path-storage --no-headers | wc -l').trim()).toBe('1');
   });
 
-  it('of a pod alone come and go with it', () => {
+  it('that are ephemeral are created and deleted with their pod', () => {
     apply(`apiVersion: v1
 kind: Pod
 metadata: {name: scratch}

@@ -88,7 +88,7 @@ describe('world', () => {
     expect(chain.slice(0, 4)).toEqual(['a:answered', 'b:net.message', 'a:net.message', 'a:asked']);
   });
 
-  it('refuses where nobody listens, times out where nobody answers', () => {
+  it('refuses a connection to a closed port, and times out without an answer', () => {
     const errors: string[] = [];
     const world = twoMachines([
       program('client', function* (host, args) {
@@ -110,7 +110,7 @@ describe('world', () => {
     ]);
   });
 
-  it('delays what a cut wire holds back and delivers it in order after healing', () => {
+  it('holds messages during a cut and delivers them in order after healing', () => {
     const got: string[] = [];
     const world = twoMachines([
       program('client', function* (host) {
@@ -158,7 +158,7 @@ describe('world', () => {
     expect(world.machine('b').wait('server')?.code).toBe(137);
   });
 
-  it('tells a client whose reset was lost that its connection is gone, once it sends and the way back is free', () => {
+  it('resets the client again if the first reset was lost', () => {
     const seen: string[] = [];
     const world = twoMachines([
       program('client', function* (host) {
@@ -231,7 +231,7 @@ describe('world', () => {
     expect(new Set(lost)).toEqual(new Set([0, 1, 2]));
   });
 
-  it('freezes: nothing happens, and what came due happens at thaw', () => {
+  it('a frozen process runs nothing, and catches up when thawed', () => {
     const seen: number[] = [];
     const world = twoMachines([
       program('ticker', function* (host) {

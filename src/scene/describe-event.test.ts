@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { kinds } from '../api/registry.ts';
 import { objectOfKey } from './describe-event.ts';
 
-it('calls every object that is stored by its kind', () => {
+it('names the kind of every stored resource', () => {
   const stored = kinds.filter(
     ({ verbs, storagePrefix }) => verbs.includes('list') && verbs.includes('create') && storagePrefix !== 'componentstatuses',
   );

@@ -48,7 +48,7 @@ function text(records: Iterable<SceneRecord>): string {
 }
 
 describe('the scene store', () => {
-  it('shows any moment as it was, in any order of looking', () => {
+  it('shows any past moment, in any order of seeking', () => {
     fc.assert(
       fc.property(steps, fc.array(fc.nat(1000), { maxLength: 12 }), (list, looks) => {
         const store = new SceneStore();
@@ -66,7 +66,7 @@ describe('the scene store', () => {
     );
   });
 
-  it('forgets only fineness when it grows old, never the way back', () => {
+  it('coarsens old history but can still go back to the start', () => {
     fc.assert(
       fc.property(steps, (list) => {
         const store = new SceneStore(8);
@@ -84,7 +84,7 @@ describe('the scene store', () => {
     );
   });
 
-  it('says nothing when a record is put again as it was', () => {
+  it('produces no diff for an unchanged record', () => {
     const store = new SceneStore();
     store.put(record('a', 1), 0, 1);
     store.moveToEnd();
@@ -93,7 +93,7 @@ describe('the scene store', () => {
     expect(store.origin('fault:a')).toEqual({ created: 1, latest: 1 });
   });
 
-  it('has diffs that can be turned round', () => {
+  it('has reversible diffs', () => {
     const changes = new Map<string, Change>([
       ['fault:a', { before: undefined, after: record('a', 1) }],
       ['fault:b', { before: record('b', 1), after: record('b', 2) }],

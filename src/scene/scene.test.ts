@@ -216,7 +216,7 @@ describe('why', () => {
     expect(trace.scene.why('pod:uid-a')[0]).toMatchObject({ sentence: { key: 'shell.line' } });
   });
 
-  it('a chain ends at the person, in words', () => {
+  it('a chain ends at the user, and each step has a sentence', () => {
     const trace = new Trace();
     const line = trace.emit('laptop/shell', { type: 'shell.line', line: 'kubectl run a' });
     const request = trace.emit('laptop/kubectl', { type: 'kubectl.request', verb: 'POST', path: '/api/v1/pods?x=y' }, line);

@@ -31,7 +31,7 @@ function gated(): { readonly page: Driver; readonly gate: LazyCodeGate; readonly
   return { page, gate, said: output };
 }
 
-describe('before the tools are there', () => {
+describe('before the lazy code has loaded', () => {
   it('a managed cluster does not start', () => {
     const delivered: ToSession[] = [];
     const gate = new LazyCodeGate(
@@ -44,7 +44,7 @@ describe('before the tools are there', () => {
     expect(delivered).toHaveLength(1);
   });
 
-  it.each(presetNames.filter((name) => !cloudPresets.includes(name)))('%s boots without asking for one', (preset) => {
+  it.each(presetNames.filter((name) => !cloudPresets.includes(name)))('%s boots without it', (preset) => {
     const asked: string[] = [];
     const open = openWith((what, options) => assembleCluster(what, options, (name) => void asked.push(name)));
     new LiveRun(open, { ...run, preset }).advance(60_000);
@@ -65,7 +65,7 @@ describe('before the tools are there', () => {
     expect(page.terminal.map(({ text }) => text).join('')).toContain('Ready');
   });
 
-  it('what comes after a command keeps its order; another run makes it void and answers what was asked', () => {
+  it('messages behind a held command keep their order; a new run drops them and answers pending queries', () => {
     const { page, gate } = gated();
     gate.receive(start(run));
     gate.receive(action);
@@ -81,7 +81,7 @@ describe('before the tools are there', () => {
     expect(page.answerTo(900)).toBeUndefined();
   });
 
-  it('a run in which something was done starts once they are, with the history of one who had them all along', () => {
+  it('a run with inputs starts once the code is there, with the same history as without the delay', () => {
     const { page, gate } = gated();
     const played: Run = { ...run, inputs: [{ atMs: 15_000, command }] };
     gate.receive(start(played));
@@ -96,7 +96,7 @@ describe('before the tools are there', () => {
   });
 });
 
-it('when they do not come, the cluster goes on and a command is refused with the reason', () => {
+it('if loading fails, the cluster keeps running and commands are refused with the reason', () => {
   const { page, gate, said: output } = gated();
   gate.receive(start(run));
   gate.receive(action);

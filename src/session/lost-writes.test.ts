@@ -4,7 +4,7 @@ import { openCluster } from './open-cluster.ts';
 import { protocolVersion, type LostWrites } from './protocol.ts';
 import { answer } from './queries.ts';
 
-it('what was written after a snapshot is told, before the disks are lost and after', () => {
+it('lists the writes made after a snapshot, both before and after the disks are lost', () => {
   const live = new LiveRun(openCluster, {
     version: protocolVersion,
     preset: 'default',

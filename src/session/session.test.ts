@@ -244,7 +244,7 @@ describe('a session', () => {
     expect(last?.because).toBe(fault?.id);
   });
 
-  it('says which network policy a packet falls by', () => {
+  it('names the network policy that drops a packet', () => {
     const driver = started();
     const coredns = [...driver.scene.values()].find((record) => record.table === 'pod' && record.name.startsWith('coredns-')) as PodRecord;
     const way = () => driver.query({ query: 'path', from: coredns.id, to: '192.168.1.10:6443' }) as PacketPath;

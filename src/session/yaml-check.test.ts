@@ -4,13 +4,13 @@ import { checkYaml } from './yaml-check.ts';
 const pod = 'apiVersion: v1, kind: Pod, metadata: {name: x}';
 
 describe("the editor's check of a text", () => {
-  it('says at once that aliases stand for too much', () => {
+  it('reports an alias bomb at once', () => {
     const lines = Array.from({ length: 40 }, (_, at) => `- &a${at + 1} {apiVersion: v1, kind: List, items: [*a${at}, *a${at}]}\n`);
     const { problems } = checkYaml(`apiVersion: v1\nkind: List\nitems:\n- &a0 {${pod}}\n${lines.join('')}`);
     expect(problems.map(({ message }) => message)).toEqual(['document contains excessive aliasing']);
   });
 
-  it('tells what is wrong behind an alias once, where it is written', () => {
+  it('reports an error behind an alias once, at its source', () => {
     const { problems } = checkYaml(`apiVersion: v1\nkind: List\nitems:\n- &a {${pod}, unheard: {}}\n- *a\n- *a\n`);
     expect(problems.map(({ line, key }) => [line, key])).toEqual([[4, 'yaml.unknown-field']]);
   });

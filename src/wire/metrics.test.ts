@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Histogram, doubling, family, metricsText, Counter } from './metrics.ts';
 
 describe('the text format of Prometheus', () => {
-  it('says families by name, and nothing of one without values', () => {
+  it('sorts families by name and omits those without samples', () => {
     const requests = new Counter();
     requests.add('500\nGET');
     requests.add('200\nGET');
@@ -34,7 +34,7 @@ describe('the text format of Prometheus', () => {
     ]);
   });
 
-  it('escapes what would end a line or a value', () => {
+  it('escapes line breaks and quotes', () => {
     expect(metricsText([family('gauge', 'g', 'a\\b\nc', [{ labels: { path: 'a"b,c\\d\n' }, value: Infinity, atMs: 12.6 }])])).toBe(
       '# HELP g a\\\\b\\nc\n# TYPE g gauge\ng{path="a\\"b,c\\\\d\\n"} +Inf 13\n',
     );

@@ -37,7 +37,7 @@ describe.each(['rsa', 'ec'] as const)('certificates made outside: %s', (kind) =>
   });
 });
 
-it('what is broken is no certificate', () => {
+it('a malformed certificate is rejected', () => {
   expect(decodeCertificates('-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n')).toEqual([]);
   expect(decodeCertificates(foreignPairs.rsa.certificate.slice(0, 300) + '\n-----END CERTIFICATE-----\n')).toEqual([]);
   expect(decodePrivateKey('-----BEGIN RSA PRIVATE KEY-----\nMIIB\n-----END RSA PRIVATE KEY-----\n')).toBeUndefined();

@@ -11,7 +11,7 @@ const check = (spec: PolicySpec, resources = ['deployments']) =>
   } as AdmissionPolicy);
 
 describe('type checking', () => {
-  it('says which field is none', () => {
+  it('names the field that does not exist', () => {
     const found = check(
       { validations: [{ expression: 'object.replicas > 1' }, { expression: 'true', messageExpression: "'a' + object.spec.replicas" }] },
       ['deployments', 'replicasets'],

@@ -159,7 +159,7 @@ function tryObject(kinds: readonly KindDeclaration[], given: Json): void {
   }
 }
 
-describe('anything anywhere', () => {
+describe('a random value at any path never crashes validation', () => {
   it('in a definition', () => {
     let taken = 0;
     fc.assert(

@@ -120,7 +120,7 @@ describe('the estimated cost of a rule', () => {
   it.each<[string, number]>([
     ['self.all(x, self.all(y, true))', 352],
     ['self.all(x, self.all(y, self.all(z, true)))', 3552],
-  ])('of walks within walks: %s', (rule, cost) => {
+  ])('of nested loops: %s', (rule, cost) => {
     expect(ruleCost(new SchemaNode(array('number')(undefined)), { rule })).toBeGreaterThan(10_000_000);
     expect(ruleCost(new SchemaNode(array('number')(10)), { rule })).toBe(cost);
   });
@@ -136,7 +136,7 @@ describe('rules that cost too much', () => {
   };
   const withRule = (schema: JSONSchemaProps, rule: string): JSONSchemaProps => ({ ...schema, 'x-kubernetes-validations': [{ rule }] });
 
-  it('are told by how much', () => {
+  it('report by how much they exceed the budget', () => {
     const of = (rule: string, max: number): readonly string[] =>
       refused({ type: 'object', properties: { a: withRule(array('number')(max), rule) } });
     const told = (factor: string): readonly string[] => [
@@ -148,7 +148,7 @@ describe('rules that cost too much', () => {
     expect(of('self.all(x, self.all(y, true))', 3000)).toEqual(told('2.7x'));
   });
 
-  it('count as often as their place may occur: as a request has room for, or as its lists are long', () => {
+  it('are multiplied by the maximum number of items, from maxItems or the request size', () => {
     const place = withRule({ type: 'object', properties: { a: text(), b: text() } }, 'self.a == self.b');
     expect(refused({ type: 'object', properties: { list: arrayOf(place) } })[0]).toBe(
       'schema.properties[list].items.x-kubernetes-validations[0].rule: Forbidden: ' +
@@ -161,7 +161,7 @@ describe('rules that cost too much', () => {
     ]);
   });
 
-  it('are not saved by a message: how long the text of a number is is not known', () => {
+  it('include the message, where a formatted number has no known length', () => {
     const place = (messageExpression: string): JSONSchemaProps => ({
       type: 'object',
       properties: { attempts: { type: 'integer' } },
@@ -177,7 +177,7 @@ describe('rules that cost too much', () => {
     expect(refused({ type: 'object', properties: { config: place("'invalid attempts: %d'.format([self.attempts])") } })).toEqual([]);
   });
 
-  it('are too much together', () => {
+  it('may exceed the budget only in sum', () => {
     const rule = withRule(array('number')(1700), 'self.all(x, self.all(y, true))');
     const schema: JSONSchemaProps = {
       type: 'object',

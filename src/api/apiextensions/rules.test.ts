@@ -173,7 +173,7 @@ describe('rules of the field', () => {
   });
 });
 
-describe('what rules of one object cost together', () => {
+describe('the total cost of the rules of one object', () => {
   const run = (left: number): readonly string[] => {
     const item: JSONSchemaProps = {
       ...object({ n: { type: 'integer' } }),
@@ -185,7 +185,7 @@ describe('what rules of one object cost together', () => {
   };
   const spent = 'Invalid value: "object": validation failed due to running out of cost budget, no further validation rules will be run';
 
-  it('is told when it is too much, and ends the work', () => {
+  it('is reported when it exceeds the budget, and stops validation', () => {
     expect(run(1000)).toEqual(['items[0]: Invalid value: is small', 'items[1]: Invalid value: is small']);
     expect(run(1)).toEqual([`items[0]: ${spent}`]);
     expect(run(5)).toEqual(['items[0]: Invalid value: is small', `items[1]: ${spent}`]);

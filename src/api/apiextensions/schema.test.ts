@@ -71,7 +71,7 @@ describe('pruning', () => {
     expect(paths).toEqual(unknown);
   });
 
-  it('copies nothing that stays', () => {
+  it('does not copy unchanged values', () => {
     const value = { a: { b: ['x'] } };
     expect(prune(value, new SchemaNode(object({ a: object({ b: listOf(string) }) })), true)).toBe(value);
   });
@@ -233,7 +233,7 @@ describe('validation', () => {
     expect(problems(schema, value)).toEqual(expected);
   });
 
-  it('leaves alone what an update did not change', () => {
+  it('skips values that an update did not change', () => {
     const schema = object({
       a: { ...string, maxLength: 1 },
       l: listOf(object({ k: string, v: { ...string, maxLength: 1 } }), {
@@ -342,7 +342,7 @@ describe('rules', () => {
     expect(rules(schema, value).errors.map(formatFieldError)).toEqual(expected);
   });
 
-  it('see what was before', () => {
+  it('can read oldSelf', () => {
     const fixed = ruled({ a: { ...string, 'x-kubernetes-validations': [{ rule: 'self == oldSelf', message: 'fixed' }] } });
     expect(rules(fixed, { spec: { a: 'x' } }).errors).toEqual([]);
     expect(rules(fixed, { spec: { a: 'x' } }, { spec: {} }).errors).toEqual([]);
@@ -359,7 +359,7 @@ describe('rules', () => {
     expect(rules(optional, { spec: { a: 'x' } }, { spec: { a: 'first' } }).errors).toEqual([]);
   });
 
-  it('only warn of what was wrong already', () => {
+  it('only warn about values that were invalid before', () => {
     const schema = ruled({ a: { ...string, 'x-kubernetes-validations': [{ rule: "self != 'x'", message: 'not x' }] } });
     const run = rules(schema, { spec: { a: 'x' } }, { spec: { a: 'x' } });
     expect([run.errors, run.warnings]).toEqual([[], ['spec.a: Invalid value: "x": not x']]);

@@ -185,7 +185,7 @@ describe('problems before it runs', () => {
     expect(run(text)).toBe(problem);
   });
 
-  it('says what type is wanted', () => {
+  it('names the expected type', () => {
     expect(environment.compileTo('n + 1', types.bool)).toEqual({ error: 'must evaluate to bool' });
     expect(environment.compileTo('n > 1', types.bool).program?.type).toEqual(types.bool);
   });

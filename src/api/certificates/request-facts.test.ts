@@ -13,7 +13,7 @@ const pem =
   'AAAAAAGBBWpAeC55hgpzcGlmZmU6Ly9hMAUGAytlcANBAF1Q3GvH9xO8VVNmuN7A\n' +
   'qh8A2uqrh6+hyUgyAr2/mE6iy6+w+0mJamPPALkjuwFXj8Upa+33+s/ushT4Juxa\nKQA=\n-----END CERTIFICATE REQUEST-----\n';
 
-describe('what a signing request asks for', () => {
+describe('the content of a signing request', () => {
   it('is read from PKCS #10', () => {
     expect(requestFacts(encodeBase64(pem))).toMatchObject({
       commonName: 'jane',

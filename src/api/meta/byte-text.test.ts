@@ -3,11 +3,11 @@ import { describe, expect, it } from 'vitest';
 import { ByteTextDecoder, byteLengthOf, bytesOfText, indexAfterBytes, textOfBytes } from './byte-text.ts';
 
 describe('bytes as text', () => {
-  it('reads UTF-8 as what it says', () => {
+  it('decodes UTF-8', () => {
     expect(textOfBytes(new TextEncoder().encode('a 한글 😀'))).toBe('a 한글 😀');
   });
 
-  it('gives every byte back, however it was cut', () => {
+  it('preserves every byte, however the input is chunked', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 60 }), fc.nat(60), (bytes, cut) => {
         const decoder = new ByteTextDecoder();

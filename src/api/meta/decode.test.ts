@@ -53,7 +53,7 @@ describe('decoding in Go’s words', () => {
   it.each(rows)('%s', (_, definition, value, error) => expect(decodeObject(value, definition).error).toBe(error));
 });
 
-describe('what is held', () => {
+describe('the decoded object', () => {
   it('drops unknown fields, nulls and zeros that Go leaves out, and keeps pointers', () => {
     const { object, strict } = decodeObject(
       {
@@ -98,7 +98,7 @@ describe('what is held', () => {
       spec: { priorityLevelConfiguration: { name: '' } },
     });
   });
-  it('says structs and times that nobody gave', () => {
+  it('adds structs and times that were omitted', () => {
     const none = { metadata: {}, eventTime: null, firstTimestamp: null, lastTimestamp: null, source: {} };
     expect(decodeObject({ involvedObject: {}, eventTime: null }, 'io.k8s.api.core.v1.Event').object).toEqual({
       involvedObject: {},
@@ -108,7 +108,7 @@ describe('what is held', () => {
       status: { daemonEndpoints: { kubeletEndpoint: { Port: 0 } }, nodeInfo: { kubeletVersion: '' } },
     });
   });
-  it('says of a condition that nobody probed that it was not', () => {
+  it('gives a condition a null lastProbeTime', () => {
     const conditions = (...times: object[]) => times.map((time) => ({ type: 'Ready', status: 'True', ...time }));
     expect(
       decodeObject(

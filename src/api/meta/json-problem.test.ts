@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { jsonProblem } from './json-problem.ts';
 
-describe('what is no JSON', () => {
+describe('invalid JSON', () => {
   it.each([
     ['{"a": [1, -2.5e3, "x\\u00e9", true, null]}', ''],
     ['{bad', "invalid character 'b' looking for beginning of object key string"],

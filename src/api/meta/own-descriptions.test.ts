@@ -3,7 +3,7 @@ import { definitionNames, findDefinition } from './structure.ts';
 import { describe as describeField } from './descriptions.ts';
 import { ownDescriptionNames } from './own-descriptions.ts';
 
-it('speaks of definitions and fields that exist, in whole sentences', () => {
+it('describes only definitions and fields that exist, in whole sentences', () => {
   for (const [definition, fields] of ownDescriptionNames()) {
     const found = findDefinition(definition);
     expect(found, definition).toBeDefined();
@@ -16,7 +16,7 @@ it('speaks of definitions and fields that exist, in whole sentences', () => {
   expect(definitionNames().length).toBeGreaterThan(400);
 });
 
-it("stands where the authors' words are not at hand", () => {
+it('is used when the upstream description is not loaded', () => {
   expect(describeField('core.v1.PodSpec', 'containers')).toMatch(/^The containers/);
   expect(describeField('apps.v1.Deployment', 'spec')).toBe('What is wanted. Controllers work towards it.');
   expect(describeField('constructor', '__proto__')).toBe('');

@@ -15,7 +15,7 @@ describe('parseJson', () => {
     expect(parseJson(nested(1000))).toBeInstanceOf(Object);
   });
 
-  it('counts no brackets in texts, and not one beside the other', () => {
+  it('ignores brackets in strings, and does not add up siblings', () => {
     expect(parseJson(JSON.stringify({ text: `\\"${'{['.repeat(2000)}` }))).toHaveProperty('text');
     expect(parseJson(`[${'{},'.repeat(3000)}{}]`)).toHaveLength(3001);
   });

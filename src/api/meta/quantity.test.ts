@@ -48,7 +48,7 @@ describe('quantities', () => {
     ['1 Gi', quantityFormatProblem],
     ['1mm', quantitySuffixProblem],
     ['1iK', quantitySuffixProblem],
-  ])('%j is none', (text, problem) => expect(parseQuantity(text)).toBe(problem));
+  ])('%j is invalid', (text, problem) => expect(parseQuantity(text)).toBe(problem));
 
   it('counts', () => {
     expect(milliValue('100m')).toBe(100);

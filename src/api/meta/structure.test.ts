@@ -101,7 +101,7 @@ describe.skipIf(!hasReference)('the structure against a real server’s definiti
 });
 
 describe('the facts beside the structure', () => {
-  it('speak of fields that exist', () => {
+  it('name only fields that exist', () => {
     const paths = new Set(definitionNames().flatMap((name) => [...definitionOf(name).fields.keys()].map((field) => `${name}.${field}`)));
     expect(Object.keys({ ...fieldFacts, ...goTypeFacts }).filter((path) => !paths.has(path))).toEqual([]);
   });

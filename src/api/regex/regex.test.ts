@@ -31,7 +31,7 @@ describe('matching', () => {
     expect(regex(pattern).test(text)).toBe(fits);
   });
 
-  it('finds groups and the leftmost of the most wanted', () => {
+  it('finds groups and prefers the leftmost match', () => {
     expect(regex('(\\w+)@(\\w+)').find('mail me@home now')).toEqual({ start: 5, end: 12, groups: ['me@home', 'me', 'home'] });
     expect(regex('a|ab').find('ab')?.groups[0]).toBe('a');
     expect(regex('a+?').find('aaa')?.groups[0]).toBe('a');
@@ -47,7 +47,7 @@ describe('matching', () => {
     ).toEqual(['', 'x', '']);
   });
 
-  it('takes no longer for patterns that are evil elsewhere', () => {
+  it('handles patterns that make other engines backtrack exponentially', () => {
     expect(regex('^(a+)+$').test(`${'a'.repeat(2000)}!`)).toBe(false);
     expect(regex('^(a|a)*b$').test('a'.repeat(2000))).toBe(false);
   });

@@ -24,7 +24,7 @@ test.each<[string, object, readonly string[]]>([
   ['without an attacher', { attacher: '' }, ['spec.attacher: Required value']],
 ])('an attachment %s', (_, spec, expected) => expect(problems(spec)).toEqual(expected));
 
-test('an attachment goes to one node for good, and is shown whatever it lacks', () => {
+test('an attachment cannot change its node, and is printed even if fields are missing', () => {
   const old = attachment({});
   expect(
     volumeAttachmentKind.validateUpdate?.(attachment({ nodeName: 'w2' }), old).map(({ field, detail }) => `${field}: ${detail}`),

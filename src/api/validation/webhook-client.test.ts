@@ -10,7 +10,7 @@ const problems = (config: WebhookClientConfig): string[] => {
 };
 const service = (more: object): WebhookClientConfig => ({ service: { namespace: 'a', name: 'b', ...more } });
 
-describe('where a webhook is found', () => {
+describe('the client configuration of a webhook', () => {
   it('takes a Service with or without a path, an empty one too', () => {
     for (const path of [undefined, '', '/', '/a', '/a/b.c/']) expect(problems(service(path === undefined ? {} : { path }))).toEqual([]);
   });
@@ -26,7 +26,7 @@ describe('where a webhook is found', () => {
     ]);
   });
 
-  it('wants one place, and of a URL nothing but host and path', () => {
+  it('requires either a Service or a URL, and allows only host and path in a URL', () => {
     expect(problems({})).toEqual(['at: Required value: exactly one of url or service is required']);
     expect(problems({ url: 'https://a/b' })).toEqual([]);
     expect(problems({ url: 'http://u@a/b?c' })).toHaveLength(3);

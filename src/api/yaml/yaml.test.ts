@@ -49,7 +49,7 @@ describe('YAML as kubectl reads it', () => {
   });
 });
 
-describe('a text whose aliases stand for more than anybody can read', () => {
+describe('an alias bomb', () => {
   const doubling = (levels: number) =>
     '- &a0 {kind: ConfigMap}\n' +
     Array.from({ length: levels }, (_, at) => `- &a${at + 1} {kind: List, items: [*a${at}, *a${at}]}\n`).join('');
@@ -66,7 +66,7 @@ describe('a text whose aliases stand for more than anybody can read', () => {
     expect(() => read(deepening)).toThrow('yaml: exceeded max depth of 10000');
   });
 
-  it('is not one that only repeats what it needs', () => {
+  it('is distinguished from ordinary use of aliases', () => {
     expect(parseYaml(`a: &a {x: 1}\nb: [${'*a, '.repeat(300)}]`)).toMatchObject({ a: { x: 1 } });
   });
 });

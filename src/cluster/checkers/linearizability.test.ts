@@ -96,7 +96,7 @@ const real: fc.Arbitrary<readonly Operation[]> = fc
   });
 
 describe('linearisability of one register', () => {
-  it('is what a brute force says', () => {
+  it('agrees with a brute-force search', () => {
     let bad = 0;
     fc.assert(
       fc.property(fc.array(operation, { maxLength: 6 }), (history) => {
@@ -116,7 +116,7 @@ describe('linearisability of one register', () => {
     );
   });
 
-  it('knows a stale read and a lost update', () => {
+  it('detects a stale read and a lost update', () => {
     const done = { done: true } as const;
     const at = (calledMs: number, returnedMs: number, made: RegisterCall, given: RegisterAnswer): Operation => ({
       call: made,
@@ -150,7 +150,7 @@ describe('linearisability of one register', () => {
     expect(checkLinearizable(history).explored).toBeLessThan(20_000);
   });
 
-  it('gives up, and does not say that it is right, where there are too many orders to try', () => {
+  it('gives up without a verdict when there are too many orders to try', () => {
     const lost = Array.from({ length: 40 }, (_, n): Operation => ({
       call: { op: 'set', value: `lost${n}` },
       answer: 'unknown',

@@ -145,7 +145,7 @@ describe('the sample API server behind the aggregator', () => {
     bench.ok('DELETE', `${flunders}/kept`);
   });
 
-  it('is found, asked as who asks, and says no in its own words', () => {
+  it('is discovered, receives the identity of the caller, and returns its own errors', () => {
     const discovered = bench.ok('GET', '/apis', undefined, {
       accept: 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList',
     }) as unknown as { readonly items: readonly { readonly metadata: { readonly name: string }; readonly versions: readonly unknown[] }[] };

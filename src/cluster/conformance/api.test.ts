@@ -21,7 +21,7 @@ const template = (app: string): Json => ({
 });
 
 describe('lists and watches', () => {
-  it('chunks: every page of one revision, the rest counted; a token that is too old gives one that is not', () => {
+  it('chunks: pages share one revision and count the remaining items; an expired token yields a fresh one', () => {
     const path = `${namespace('chunks')}/podtemplates`;
     const name = (n: number): string => `template-${String(n).padStart(4, '0')}`;
     const total = 40;
@@ -128,7 +128,7 @@ describe('lists and watches', () => {
     others.forEach((each, n) => expect(each.events.map(({ object }) => object.metadata.resourceVersion)).toEqual(revisions.slice(n + 1)));
   });
 
-  it('what has no metadata gives no Table', () => {
+  it('a kind without metadata cannot be served as a Table', () => {
     const review = {
       kind: 'SelfSubjectAccessReview',
       apiVersion: 'authorization.k8s.io/v1',

@@ -11,7 +11,7 @@ const ok: ConformanceBench['ok'] = (...question) => bench.ok(...question);
 const strategic = { 'content-type': 'application/strategic-merge-patch+json' };
 
 describe('sig-auth', () => {
-  it('ServiceAccounts: a life, automounting and its refusal, tokens that are reviewed, the root certificate', () => {
+  it('ServiceAccounts: lifecycle, automounting and opting out, token reviews, the root certificate', () => {
     const path = bench.namespace('accounts');
     const accounts = `${path}/serviceaccounts`;
     const made = ok('POST', accounts, { metadata: { name: 'testserviceaccount', labels: { life: 'true' } } });
@@ -118,7 +118,7 @@ describe('sig-auth', () => {
     }
   });
 
-  it('SubjectReview says what an impersonated client finds', () => {
+  it('SubjectReview agrees with the access of an impersonated client', () => {
     const path = bench.namespace('reviews');
     const account = ok('POST', `${path}/serviceaccounts`, { metadata: { name: 'e2e' } });
     const user = 'system:serviceaccount:reviews:e2e';
@@ -229,7 +229,7 @@ describe('sig-cli', () => {
       ).toBe(true);
   };
 
-  it('kubectl describes, exposes, patches, labels, replaces, runs, diffs, and says where it is', () => {
+  it('kubectl describe, expose, patch, label, replace, run, diff and cluster-info', () => {
     bench.namespace('cli');
     const labels = { app: 'agnhost', role: 'primary' };
     k(

@@ -163,7 +163,7 @@ describe('CustomResourceDefinition', () => {
     ok('GET', `${definitions}/doodles.${group}`);
   });
 
-  it('defaults are filled in where objects are read, and stay in what was written with them', () => {
+  it('defaults are applied on read, and persist once the object is written', () => {
     const { name, path } = define(bench, 'defaults.example.com', 'things', {
       type: 'object',
       properties: { a: { type: 'string' }, b: { type: 'string' } },

@@ -57,7 +57,7 @@ for (const preset of ['default', 'conformance'] as const) {
       for (const n of [1, 2, 3, 4, 5]) bench.phase(`racey-${n}`, 'Running');
     });
 
-    it('ImageVolume: the files of an image, whole and below a path, cannot be written; one that does not exist keeps the pod', () => {
+    it('ImageVolume: mounts an image or a subPath of it read-only; a missing image blocks the pod', () => {
       const image = 'registry.k8s.io/e2e-test-images/kitten:1.8';
       const of = (name: string, reference: string, more: Json = {}): Json =>
         podOf(
@@ -83,7 +83,7 @@ for (const preset of ['default', 'conformance'] as const) {
         );
     });
 
-    it('permission bits refuse whoever lacks them, and never root', () => {
+    it('permission bits apply to every user except root', () => {
       const volumes = [
         { name: 'hidden', secret: { secretName: 'secret', defaultMode: 0o400 } },
         { name: 'open', secret: { secretName: 'secret', defaultMode: 0o444 } },

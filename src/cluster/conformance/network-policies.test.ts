@@ -71,7 +71,7 @@ describe('network policies', () => {
     expect(connect('orders', 'carts-db:27017')).toBe('open');
   });
 
-  it('add up: one that selects every pod closes the namespace, the others open their doors; probes still arrive', () => {
+  it('are additive: one denies all, others allow their peers, and probes still arrive', () => {
     apply(fromPods('all', ['cortex']), fromPods('cart', ['front-end', 'orders'], 80));
     const seen = ['front-end', 'orders', 'carts-db'].map((from) => connect(from, `${address('cart')}:80`));
     expect([...seen, connect('cart', `${address('orders')}:80`)]).toEqual(['open', 'open', 'TIMEOUT', 'TIMEOUT']);

@@ -111,7 +111,7 @@ for (const preset of ['default', 'conformance'] as const) {
       });
     });
 
-    it('Services: a new one answers as soon as its EndpointSlice is there, as who registers a webhook takes for granted', () => {
+    it('Services: a new one answers as soon as its EndpointSlice exists, which webhook registration relies on', () => {
       bench.sleep(3000);
       bench.done(
         'POST',

@@ -108,7 +108,7 @@ describe('objects', () => {
     expect(events.filter((event) => event === `ADDED ${one}`)).toEqual([]);
   });
 
-  it.each(['configmaps', 'secrets'])('%s: immutable, and keys that are none', (resource) => {
+  it.each(['configmaps', 'secrets'])('%s: immutability and invalid keys', (resource) => {
     const kind = resource === 'secrets' ? 'Secret' : 'ConfigMap';
     const path = `/api/v1/namespaces/default/${resource}`;
     const value = (text: string): string => (resource === 'secrets' ? Buffer.from(text).toString('base64') : text);

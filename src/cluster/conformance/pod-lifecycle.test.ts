@@ -45,7 +45,7 @@ describe('pod lifecycle', () => {
     bench = new ConformanceBench();
   });
 
-  it('Pod Generation starts at 1, goes on with every change of the spec, is not for clients to say, and is observed', () => {
+  it('Pod Generation starts at 1, rises with each spec change, cannot be set by clients, and is observed', () => {
     const make = (name: string): Json => ({
       ...podOf(
         name,

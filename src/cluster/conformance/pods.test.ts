@@ -112,7 +112,7 @@ for (const preset of ['default', 'conformance'] as const) {
       bench.kubectl('delete pod fails hosts hosts-network --wait=false');
     });
 
-    it.runIf(preset === 'conformance')('an image that nobody has starts at once, and nobody is asked how it is', () => {
+    it.runIf(preset === 'conformance')('an unknown image starts at once, and its probes are skipped', () => {
       const probe = { httpGet: { path: '/healthz', port: 8080 }, periodSeconds: 1, failureThreshold: 1 };
       const hooks = { postStart: { exec: { command: ['warm-up'] } } };
       bench.create(
@@ -257,7 +257,7 @@ for (const preset of ['default', 'conformance'] as const) {
       );
     });
 
-    it('probes: liveness restarts by file, HTTP and gRPC, and does not by TCP or what answers; readiness waits, or never comes', () => {
+    it('probes: failing exec, HTTP and gRPC probes restart the container, passing ones do not; readiness is delayed or never reached', () => {
       const probe = (handler: Json, more: Json = {}): Json => ({
         livenessProbe: { ...handler, initialDelaySeconds: 15, failureThreshold: 1, ...more },
       });

@@ -167,7 +167,7 @@ describe('scheduling', () => {
     ]);
   });
 
-  it('SchedulerPredicates: what nodes have, what they are called, which ports are taken', () => {
+  it('SchedulerPredicates: resources, node selectors and host ports', () => {
     const waits = (name: string): void => {
       bench.until(() => condition(name, 'PodScheduled'), 'False Unschedulable', 20_000);
       expect(bench.kubectl(`get events --field-selector involvedObject.name=${name},reason=FailedScheduling -o name`).text).toContain(

@@ -222,44 +222,41 @@ describe('workloads', () => {
     });
   });
 
-  it.each(['deployments', 'replicasets', 'statefulsets', 'daemonsets'])(
-    '%s: what is written into the status by hand is seen, and stays',
-    (resource) => {
-      const kind =
-        { deployments: 'Deployment', replicasets: 'ReplicaSet', statefulsets: 'StatefulSet', daemonsets: 'DaemonSet' }[resource] ?? '';
-      const path = `${apps}/${resource}/status-test`;
-      const labels = { e2e: `testing-${resource}` };
-      bench.done(
-        'POST',
-        `${apps}/${resource}`,
-        set(
-          kind,
-          'status-test',
-          labels,
-          definedFields({ serviceName: kind === 'StatefulSet' ? 'none' : undefined, replicas: kind === 'DaemonSet' ? undefined : 1 }),
-        ),
-      );
-      bench.until(() => (running(`e2e=testing-${resource}`) > 0 ? 'yes' : 'no'), 'yes');
-      const seen = bench.watch(`${apps}/${resource}?watch=true&labelSelector=e2e%3Dtesting-${resource}`).events;
-      bench.sleep(3000);
-      const before = get(`${path}/status`);
-      bench.done('PUT', `${path}/status`, {
-        ...before,
-        status: {
-          ...before.status,
-          conditions: [...conditionsOf(before), { type: 'StatusUpdate', status: 'True', reason: 'E2E', message: 'Set from e2e test' }],
-        },
-      });
-      bench.sleep(10_000);
-      expect(conditionsOf(get(path)).find(({ type }) => type === 'StatusUpdate')).toMatchObject({ status: 'True', reason: 'E2E' });
-      bench.done('PATCH', `${path}/status`, { status: { conditions: [{ type: 'StatusPatched', status: 'True' }] } }, 'merge');
-      bench.sleep(3000);
-      const types = seen.flatMap(({ object }) => conditionsOf(object as TestObject).map(({ type }) => type));
-      expect(types).toEqual(expect.arrayContaining(['StatusUpdate', 'StatusPatched']));
-      bench.done('DELETE', `${apps}/${resource}?labelSelector=e2e%3Dtesting-${resource}`);
-      gone(path);
-    },
-  );
+  it.each(['deployments', 'replicasets', 'statefulsets', 'daemonsets'])('%s: a manual status update is observed and kept', (resource) => {
+    const kind =
+      { deployments: 'Deployment', replicasets: 'ReplicaSet', statefulsets: 'StatefulSet', daemonsets: 'DaemonSet' }[resource] ?? '';
+    const path = `${apps}/${resource}/status-test`;
+    const labels = { e2e: `testing-${resource}` };
+    bench.done(
+      'POST',
+      `${apps}/${resource}`,
+      set(
+        kind,
+        'status-test',
+        labels,
+        definedFields({ serviceName: kind === 'StatefulSet' ? 'none' : undefined, replicas: kind === 'DaemonSet' ? undefined : 1 }),
+      ),
+    );
+    bench.until(() => (running(`e2e=testing-${resource}`) > 0 ? 'yes' : 'no'), 'yes');
+    const seen = bench.watch(`${apps}/${resource}?watch=true&labelSelector=e2e%3Dtesting-${resource}`).events;
+    bench.sleep(3000);
+    const before = get(`${path}/status`);
+    bench.done('PUT', `${path}/status`, {
+      ...before,
+      status: {
+        ...before.status,
+        conditions: [...conditionsOf(before), { type: 'StatusUpdate', status: 'True', reason: 'E2E', message: 'Set from e2e test' }],
+      },
+    });
+    bench.sleep(10_000);
+    expect(conditionsOf(get(path)).find(({ type }) => type === 'StatusUpdate')).toMatchObject({ status: 'True', reason: 'E2E' });
+    bench.done('PATCH', `${path}/status`, { status: { conditions: [{ type: 'StatusPatched', status: 'True' }] } }, 'merge');
+    bench.sleep(3000);
+    const types = seen.flatMap(({ object }) => conditionsOf(object as TestObject).map(({ type }) => type));
+    expect(types).toEqual(expect.arrayContaining(['StatusUpdate', 'StatusPatched']));
+    bench.done('DELETE', `${apps}/${resource}?labelSelector=e2e%3Dtesting-${resource}`);
+    gone(path);
+  });
 
   describe('ReplicaSet, ReplicationController', () => {
     it.each(['ReplicaSet', 'ReplicationController'])('%s adopts matching pods and releases those that no longer match', (kind) => {

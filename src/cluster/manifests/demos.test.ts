@@ -29,7 +29,7 @@ describeManifests('published demonstrations', () => {
     expect(ask('cmd=get&key=messages')).toBe('{"data": "hello"}');
   });
 
-  it('WordPress: finds its database, and tells when that is away', () => {
+  it('WordPress: connects to its database, and reports when it is down', () => {
     const world = startCluster();
     sh(world, 'laptop', 'kubectl create secret generic mysql-pass --from-literal=password=any');
     applyPublished(world, 'wordpress');

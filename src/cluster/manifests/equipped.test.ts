@@ -4,7 +4,7 @@ import { sh } from '../testing/commands.ts';
 import { applyPublished, describeManifests, expectAllReady, startCluster } from '../testing/published-manifests.ts';
 
 describeManifests('published manifests for an equipped cluster', () => {
-  it('ZooKeeper, podinfo and metrics-server come up whole', () => {
+  it('ZooKeeper, podinfo and metrics-server become ready', () => {
     const world = startCluster({ equipped: true });
     applyPublished(world, 'metrics-server');
     applyPublished(world, 'zookeeper');

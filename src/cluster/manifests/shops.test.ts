@@ -4,7 +4,7 @@ import { sh, run, words } from '../testing/commands.ts';
 import { applyPublished, describeManifests, expectAllReady, startCluster } from '../testing/published-manifests.ts';
 
 describeManifests('published shops', () => {
-  it('sock shop and online boutique come up whole', () => {
+  it('sock shop and online boutique become ready', () => {
     const world = startCluster();
     applyPublished(world, 'sock-shop');
     applyPublished(world, 'online-boutique');

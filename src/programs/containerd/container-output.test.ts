@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Host } from '../../kernel/host.ts';
 import { ContainerOutput } from './container-output.ts';
 
-it('logs whole lines of each stream, the last one even without its newline; who is attached hears everything', () => {
+it('logs whole lines per stream, flushes the last partial line, and sends attached clients everything', () => {
   const log: unknown[] = [];
   const heard: string[] = [];
   const output = new ContainerOutput({

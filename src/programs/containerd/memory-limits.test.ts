@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { createWorld } from '../../kernel/create-world.ts';
 import { MemoryLimits } from './memory-limits.ts';
 
-it('kills what takes more than its limit within a second, and looks only while there are limits', () => {
+it('kills a container over its limit within a second, and polls only while limits exist', () => {
   let used = 10;
   let looks = 0;
   const killed: number[] = [];

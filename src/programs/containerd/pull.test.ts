@@ -75,7 +75,7 @@ describe('pulling', () => {
         'reference "docker.io/library/nginxx:latest": pull access denied, repository does not exist or may require authorization: ' +
         'server message: insufficient_scope: authorization failed',
     ));
-  it('from a registry that nobody knows', () =>
+  it('from an unknown registry', () =>
     expect(message(pull('nowhere.example/app').results).replace(/127.0.0.1:\d{5}/, 'HERE')).toBe(
       'failed to pull and unpack image "nowhere.example/app:latest": failed to resolve reference ' +
         '"nowhere.example/app:latest": failed to do request: Head "https://nowhere.example/v2/app/manifests/latest": dial tcp: ' +
@@ -94,7 +94,7 @@ describe('pulling', () => {
     expect(message(pull('reg.local/team/app:1').results)).toContain('no basic auth credentials');
     expect(pull('reg.local/team/app:1', { auth: { username: 'me', password: 'secret' } }).results[0]?.status).toBe(200);
   });
-  it('of an image that nobody knows brings the same layers every time', () => {
+  it('of an unknown image returns the same layers every time', () => {
     const [first] = pull('acme/api:1').results;
     expect(first).toMatchObject({
       status: 200,

@@ -55,7 +55,7 @@ describe('names of the cluster', () => {
     ['10-244-1-9.default.pod.cluster.local', 'A', ['10.244.1.9']],
     ['dns-version.cluster.local', 'TXT', ['1.1.0']],
   ] as const)('%s %s', (name, type, expected) => expect(ask(name, type)).toEqual(expected));
-  it('and back', () => {
+  it('reverse lookups', () => {
     expect(answerReverse({ id: 1, name: '1.1.96.10.in-addr.arpa', type: 'PTR' }, directory, options)).toMatchObject({
       records: [{ value: 'web.default.svc.cluster.local.' }],
     });
@@ -84,6 +84,6 @@ describe('the Corefile', () => {
       lameduckMs: 5000,
     });
   });
-  it('refuses what it does not know', () =>
+  it('refuses unknown directives', () =>
     expect(() => parseCorefile('.:53 {\n  nonsense\n}\n')).toThrow("Corefile:2 - Error during parsing: Unknown directive 'nonsense'"));
 });

@@ -111,8 +111,8 @@ describe('requests', () => {
   });
 });
 
-describe('compaction by itself', () => {
-  test('periodic: what is older than the retention goes', () => {
+describe('automatic compaction', () => {
+  test('periodic: drops revisions older than the retention', () => {
     const cluster = createTestCluster({ flags: ['--auto-compaction-mode=periodic', '--auto-compaction-retention=10m'] });
     const { call, settle } = rpcHelpers(cluster);
     cluster.leader();
@@ -126,7 +126,7 @@ describe('compaction by itself', () => {
     expect(cluster.names.map((name) => cluster.raft(name)?.compactRevision)).toEqual([compactRevision, compactRevision, compactRevision]);
   });
 
-  test('revision: all but the last so many go', () => {
+  test('revision: keeps only the newest revisions', () => {
     const cluster = createTestCluster({ members: 1, flags: ['--auto-compaction-mode=revision', '--auto-compaction-retention=10'] });
     const { call, settle } = rpcHelpers(cluster);
     cluster.leader();
@@ -137,7 +137,7 @@ describe('compaction by itself', () => {
 });
 
 describe('leases', () => {
-  test('their time is asked of the leader, wherever the question arrives', () => {
+  test('any member asks the leader for their remaining time', () => {
     const cluster = createTestCluster();
     const { call, settle } = rpcHelpers(cluster);
     const leader = cluster.leader();
@@ -150,7 +150,7 @@ describe('leases', () => {
     expect(call<{ leases: readonly unknown[] }>(cluster.names.indexOf(leader), 'Lease/LeaseLeases').leases).toEqual([{ id }]);
   });
 
-  test('a new leader gives them their whole time again, unless checkpoints tell what they had left', () => {
+  test('a new leader resets their TTL, unless checkpoints recorded the remaining time', () => {
     for (const [flags, least, most] of [
       [[], 3000, 3600],
       [['--experimental-enable-lease-checkpoint'], 2900, 3005],
@@ -195,7 +195,7 @@ test('a watch is told only of the kinds of change it asked for', () => {
   expect([...got.values()]).toEqual([['DELETE'], ['PUT']]);
 });
 
-test('the ports for probes tell what they know', () => {
+test('the probe ports serve health and metrics', () => {
   const cluster = createTestCluster();
   const { settle, ask } = rpcHelpers(cluster);
   settle(4000);

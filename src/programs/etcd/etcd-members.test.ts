@@ -8,7 +8,7 @@ import { createTestCluster, type TestCluster } from './testing/cluster.ts';
 import { rpcHelpers, message } from './testing/conversation.ts';
 
 describe('membership', () => {
-  test('a learner is added, caught up, promoted; until then it does not vote and serves only what needs nobody else', () => {
+  test('a learner is added, catches up and is promoted; until then it does not vote and serves only local requests', () => {
     const cluster = createTestCluster();
     const { call, settle, url } = rpcHelpers(cluster);
     cluster.leader();
@@ -132,7 +132,7 @@ describe('membership', () => {
     ).toEqual([...cluster.names.filter((name) => name !== broken)].sort());
   });
 
-  test('one that joins does not take the id of a member that ran, though a peer that was away still knows it under that one', () => {
+  test('a joining member does not reuse an old id, even if a stale peer still lists it', () => {
     const cluster = createTestCluster({ members: 5, flags: ['--strict-reconfig-check=false'] });
     const { call, settle, idOf, url } = rpcHelpers(cluster);
     const power = (names: readonly string[], to: 'powerOn' | 'powerOff'): void =>
@@ -222,7 +222,7 @@ describe('membership', () => {
   });
 });
 
-describe('what is on the disk', () => {
+describe('data on disk', () => {
   const walOf = (cluster: TestCluster, name: string): string =>
     cluster.world.machine(name).listFiles('/var/lib/etcd/member/wal').at(-1) as string;
 

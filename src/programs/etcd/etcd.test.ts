@@ -5,7 +5,7 @@ import { createTestCluster } from './testing/cluster.ts';
 import { message } from './testing/conversation.ts';
 
 describe('a cluster of three', () => {
-  test('elects a leader within two seconds, and all say who', () => {
+  test('elects a leader within two seconds, and all members agree on it', () => {
     const cluster = createTestCluster();
     cluster.world.run(3000);
     const views = cluster.names.map((name) => cluster.raft(name));
@@ -50,7 +50,7 @@ describe('a cluster of three', () => {
     expect(again).toMatchObject({ deleted: 0, header: { revision: 5 } });
   });
 
-  test('says in its own words what it refuses', () => {
+  test('refuses with the messages of etcd', () => {
     const cluster = createTestCluster();
     cluster.leader();
     const call = (method: string, body: unknown) => message(() => cluster.run((_, etcd) => etcd.call(0, method, body)));
@@ -69,7 +69,7 @@ describe('a cluster of three', () => {
     expect(call('Maintenance/MoveLeader', { targetId: '1234' })).toMatch(/etcdserver: (not leader|bad leader transferee)/);
   });
 
-  test('tells of a write: proposed, appended by a majority, committed, applied by all, each following from the one before', () => {
+  test('traces a write as a causal chain: proposed, appended by a majority, committed, applied by all', () => {
     const cluster = createTestCluster();
     cluster.leader();
     cluster.world.run(5000);
@@ -147,7 +147,7 @@ describe('a cluster of three', () => {
     expect(refused).toMatchObject({ watchId: 1, canceled: true, compactRevision: 8 });
   });
 
-  test('a lease that nobody renews takes its keys with it', () => {
+  test('an expired lease deletes its keys', () => {
     const cluster = createTestCluster();
     cluster.leader();
     const lease = cluster.run((_, etcd) => etcd.call<{ id: string; ttl: number }>(0, 'Lease/LeaseGrant', { ttl: 5 }));

@@ -7,7 +7,7 @@ test('the checksum is CRC-32C', () => {
   expect(~mixText(-1, '123456789') >>> 0).toBe(0xe3069283);
 });
 
-test('equal values have equal checksums, changed ones others; a value weighs about what its JSON takes', () => {
+test('checksums are equal for equal values and differ otherwise; the size is about that of the JSON', () => {
   fc.assert(
     fc.property(fc.jsonValue({ maxDepth: 4 }), fc.jsonValue({ maxDepth: 4 }), (a, b) => {
       const copy = JSON.parse(JSON.stringify(a)) as unknown;

@@ -161,7 +161,7 @@ test('snapshots: status in every format, a wrong hash, a copy of a data director
   expect(utl('snapshot status /text.db')).toBe('Error: invalid database\n');
 });
 
-test('check perf says what a slow disk does', () => {
+test('check perf reports a slow disk', () => {
   const { cluster, ctl } = setUp({ members: 1, keepEvents: false });
   cluster.world.machine('m1').setFsync(900);
   const output = ctl('check perf');

@@ -156,7 +156,7 @@ test('a cluster that lost all its disks comes back from a snapshot', () => {
   expect(ctl('member list')).toMatch(/^([0-9a-f]{16}, started, m\d, .*\n){3}$/);
 });
 
-test('access is controlled: no certificate, or one of another authority, and the door stays shut', () => {
+test('refuses a client without a certificate or with one from another authority', () => {
   const { cluster } = setUp();
   const first = '--endpoints=https://10.0.0.1:2379';
   const without = cluster.command('etcdctl', [first, '--cacert=/pki/ca.crt', 'get', 'a']);

@@ -52,5 +52,5 @@ describe('interpreters', () => {
     ['print(6 * 7)', '42'],
     ['import os', undefined],
   ])('%s', (code, expected) => expect(evaluateOneLiner(code)).toBe(expected));
-  it('know pi', () => expect(digitsOfPi(50)).toBe('3.1415926535897932384626433832795028841971693993751'));
+  it('compute pi', () => expect(digitsOfPi(50)).toBe('3.1415926535897932384626433832795028841971693993751'));
 });

@@ -50,7 +50,7 @@ it.each([
   ['example', '/', undefined],
 ])('%s%s goes to %s', (host, path, service) => expect(findRoute(computeRoutes(all), host, path)?.backend.service?.name).toBe(service));
 
-it('rewrites paths, and refuses what another ingress has', () => {
+it('rewrites paths, and refuses a route that another ingress has', () => {
   const route = findRoute(computeRoutes(all), 'shop.example', '/api/v1/cats');
   expect(route === undefined ? '' : rewritePath(route, '/api/v1/cats')).toBe('/v1/cats');
   expect(findClash(ingress('twin', 'shop.example', [['/cart', 'x']]), all)).toBe(

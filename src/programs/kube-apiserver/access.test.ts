@@ -32,8 +32,8 @@ function* prepare(client: ApiClient): Task<void> {
   yield* client.create(rbac('clusterrolebindings'), '', binding('jane', 'roles', 'jane'));
 }
 
-describe('who may grant', () => {
-  it('grants what he holds, and nothing else', () => {
+describe('a user who writes roles', () => {
+  it('can grant only permissions that they hold', () => {
     const { run } = startTestApiserver();
     run(prepare);
     const result = run(function* (client) {
@@ -105,8 +105,8 @@ describe('who may grant', () => {
   });
 });
 
-describe('acting as somebody else', () => {
-  it('is a right for the user, each group, uid and extra value', () => {
+describe('impersonation', () => {
+  it('needs a permission for the user, each group, the uid and each extra value', () => {
     const { run } = startTestApiserver();
     run(function* (client) {
       yield* client.create(
@@ -169,7 +169,7 @@ const inPem = (facts: object): string =>
   encodeBase64(`-----BEGIN CERTIFICATE REQUEST-----\n${encodeBase64(JSON.stringify(facts))}\n-----END CERTIFICATE REQUEST-----\n`);
 
 describe('certificate signing requests', () => {
-  it('carry who asked, whatever the client says', () => {
+  it('record the real requester, whatever the client sends', () => {
     const { run } = startTestApiserver();
     run(function* (client) {
       yield* client.create(
@@ -249,7 +249,7 @@ describe('certificate signing requests', () => {
 });
 
 describe('reviews', () => {
-  it('answer for oneself, for others, and refuse what they cannot read', () => {
+  it('answer for the caller and for others, and refuse malformed requests', () => {
     const { run } = startTestApiserver();
     run(prepare);
     const pods = { verb: 'list', resource: 'pods', namespace: 'default' };
@@ -299,7 +299,7 @@ describe('reviews', () => {
 });
 
 describe('a node', () => {
-  it('sees and changes only what is its own', () => {
+  it('reads and changes only its own objects', () => {
     const { run } = startTestApiserver();
     const pod = (name: string, node: string, secretName: string): Any =>
       ({

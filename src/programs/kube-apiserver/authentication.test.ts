@@ -8,7 +8,7 @@ import { accountKey, startTestApiserver, shortLivedIdentity } from './testing/te
 import { type Any, core, review, account } from './testing/access-objects.ts';
 
 describe('tokens', () => {
-  it('are for an audience and for a time, and end with what they are bound to', () => {
+  it('have an audience and an expiry, and become invalid with their bound object', () => {
     const { run, world } = startTestApiserver();
     const token = (client: ApiClient, spec: object) =>
       catching(function* () {
@@ -81,7 +81,7 @@ describe('tokens', () => {
   });
 });
 
-describe('tokens of the old kind', () => {
+describe('legacy tokens', () => {
   it('are good as long as their secret holds them', () => {
     const { run } = startTestApiserver();
     const secrets = core('secrets');
@@ -114,7 +114,7 @@ describe('tokens of the old kind', () => {
 });
 
 describe('a client certificate', () => {
-  it('that ends is refused from then on, also on a connection that is open', () => {
+  it('is refused once it expires, even on an open connection', () => {
     const { run } = startTestApiserver();
     const result = run(
       function* (client, host) {

@@ -83,7 +83,7 @@ describe('updates', () => {
     expect(result).toEqual([['a Apply'], 'Apply failed with 1 conflict: conflict with "a": .spec.replicas', 3]);
   });
 
-  it('own what the defaults fill in, and may give away nothing but that', () => {
+  it('own the defaulted fields, and may give up only those', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client) {
       const made = yield* client.create<Any>(core('services'), 'default', {

@@ -184,7 +184,7 @@ describe('a conversion webhook', () => {
     });
   });
 
-  it('that refuses, changes names or is gone is told of in the real words', () => {
+  it('produces the upstream errors when it fails, renames objects or is unreachable', () => {
     const world = small();
     const result = world.run(
       function* (client, host) {

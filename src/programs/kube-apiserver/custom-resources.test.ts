@@ -204,7 +204,7 @@ describe('objects', () => {
     expect(result['list']).toMatchObject({ kind: 'CronTabList', apiVersion: 'stable.example.com/v2' });
   });
 
-  it('say what they are, and what version an update has seen', () => {
+  it('need their kind, and a resourceVersion on update', () => {
     const { run } = startTestApiserver();
     const output = run(function* (client, host) {
       yield* establish(client, host);
@@ -256,7 +256,7 @@ describe('objects', () => {
     ['map', { labels: { a: 1 } }, '[spec.labels.a: Invalid value: "integer": spec.labels.a in body must be of type string: "integer"'],
     ['rule', { replicas: 7 }, 'spec: Invalid value: seven is unlucky'],
     ['rule with an expression for its message', { mode: 'fast' }, 'spec.replicas: Required value: fast needs two, not 0'],
-  ])('are judged: %s', (_, spec, problem) => {
+  ])('are validated: %s', (_, spec, problem) => {
     const { run } = startTestApiserver();
     expect(
       run(function* (client, host) {
@@ -266,7 +266,7 @@ describe('objects', () => {
     ).toContain(`CronTab.stable.example.com "a" is invalid: ${problem}`);
   });
 
-  it('keep what a transition rule fixes, and may stay wrong where they were', () => {
+  it('obey transition rules, and may keep values that were invalid before', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client, host) {
       const made = yield* establish(client, host);

@@ -51,7 +51,7 @@ describe('watches', () => {
     expect(result).toEqual(['ADDED yes', 'DELETED yes', 'ADDED yes', 'MODIFIED yes', 'DELETED yes']);
   });
 
-  it('say 410 when the past is forgotten', () => {
+  it('answer 410 for a resource version that is too old', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client) {
       const stream = yield* client.stream('GET', '/api/v1/configmaps', { query: { watch: 'true', resourceVersion: '1' } });

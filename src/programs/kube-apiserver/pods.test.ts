@@ -7,7 +7,7 @@ import { startTestApiserver } from './testing/test-apiserver.ts';
 import { type Any, pods, pod, prepare, bind } from './testing/sample-objects.ts';
 
 describe('pods', () => {
-  it('are completed on their way in', () => {
+  it('get defaults from admission', () => {
     const { run, events } = startTestApiserver();
     const made = run(function* (client) {
       yield* prepare(client);
@@ -52,7 +52,7 @@ describe('pods', () => {
     ]);
   });
 
-  it('are bound once, get the topology of their node, and leave in grace', () => {
+  it('are bound once, get the topology labels of their node, and are deleted gracefully', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client) {
       yield* prepare(client);
@@ -85,7 +85,7 @@ describe('pods', () => {
     ]);
   });
 
-  it('have priorities, and those of the system stay', () => {
+  it('get priorities, and the system priority classes are protected', () => {
     const { run } = startTestApiserver();
     const classes: ResourceRef = { group: 'scheduling.k8s.io', version: 'v1', resource: 'priorityclasses' };
     expect(run((client) => verdict(() => client.delete(classes, '', 'system-node-critical')))).toBe(
@@ -93,7 +93,7 @@ describe('pods', () => {
     );
   });
 
-  it('wait behind gates, which only go; what was said of their waiting is past once they have a node', () => {
+  it('wait behind gates, which can only be removed; binding clears their waiting status', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client) {
       yield* prepare(client);
@@ -131,7 +131,7 @@ describe('pods', () => {
     ]);
   });
 
-  it('get containers for debugging, which keep what they are', () => {
+  it('get ephemeral containers, which cannot change afterwards', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client) {
       yield* prepare(client);
@@ -156,7 +156,7 @@ describe('pods', () => {
       nameless: 'Pod "a" is invalid: spec.ephemeralContainers[0].image: Required value',
     });
   });
-  it('that asks for no ephemeral containers is as it was, and may be put back', () => {
+  it('are unchanged by an empty update of ephemeral containers', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client) {
       yield* prepare(client);
@@ -176,7 +176,7 @@ describe('pods', () => {
     });
     expect(result).toEqual({ isSame: true, put: 'fine' });
   });
-  it('are resized within their class: nothing is taken away, and containers stay where they are', () => {
+  it('are resized only within their QoS class, without removing resources or reordering containers', () => {
     const { run } = startTestApiserver();
     const container = (name: string, resources: object): object => ({ name, image: 'nginx:1.27', resources });
     const result = run(function* (client) {
@@ -220,7 +220,7 @@ describe('pods', () => {
         'Invalid value: "Guaranteed": Pod QOS Class may not change as a result of resizing]',
     ]);
   });
-  it('that would end before they are asked to are given a second', () => {
+  it('get one second if the grace period is negative', () => {
     const { run } = startTestApiserver();
     const grace = run(function* (client) {
       yield* prepare(client);
@@ -270,7 +270,7 @@ describe('pods', () => {
 });
 
 describe('jobs', () => {
-  it('without labels have those that their pods are made with, when made and when put back', () => {
+  it('without labels get those of their pod template, on create and on update', () => {
     const { run } = startTestApiserver();
     const jobs: ResourceRef = { group: 'batch', version: 'v1', resource: 'jobs' };
     const result = run(function* (client) {

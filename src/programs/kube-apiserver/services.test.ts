@@ -18,7 +18,7 @@ describe('services', () => {
     spec: { ports: [{ port: 80 }], selector: { app: 'x' }, ...spec },
   });
 
-  it('keep their node ports when they are replaced without them, and are named in what replaces them', () => {
+  it('keep their node ports when a replacement omits them, and must be named in the replacement', () => {
     const { run } = startTestApiserver();
     const named = (port: number, metadata: object): Any =>
       ({ apiVersion: 'v1', kind: 'Service', metadata, spec: { type: 'NodePort', ports: [{ port }] } }) as unknown as Any;
@@ -99,7 +99,7 @@ describe('services', () => {
     ]);
   });
 
-  it('speak IPv4 alone, leave both families to who writes their endpoints, and have a port for the questions of load balancers', () => {
+  it('are IPv4 only, allow both families without a selector, and get a health check node port', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client) {
       const services = core('services');

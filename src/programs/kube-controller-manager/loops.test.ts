@@ -68,7 +68,7 @@ describe('deployment', () => {
     });
   });
 
-  test('a stuck rollout is told after the deadline', () => {
+  test('a stuck rollout is reported after the deadline', () => {
     const fake = cluster();
     fake.put('deployments', deployment(3, 'nginx:1', { progressDeadlineSeconds: 10 }));
     fake.run(5000);
@@ -97,7 +97,7 @@ describe('deployment', () => {
     fake.run(5000);
     expect([...fake.list('replicasets', 'default'), ...fake.list('pods', 'default')]).toEqual([]);
   });
-  test('an owner of a kind that was just defined is missed, though it went before anybody watched its kind', () => {
+  test('collects dependents of a new kind whose owner was deleted before the kind was watched', () => {
     const fake = cluster();
     fake.hasWidgets = true;
     const { metadata } = fake.put('widgets', { metadata: { name: 'w' } });
@@ -177,7 +177,7 @@ describe('services', () => {
     expect([triggered('endpointslices'), triggered('endpoints')]).toEqual([undefined, undefined]);
   });
 
-  test('a range of addresses goes once nobody needs it, and servers had time to hear of it', () => {
+  test('a ServiceCIDR is removed after a grace period, once no address uses it', () => {
     const fake = cluster();
     fake.put('servicecidrs', { metadata: { name: 'more' }, spec: { cidrs: ['192.168.0.0/28'] } });
     fake.put('ipaddresses', { metadata: { name: '192.168.0.5', labels: { 'ipaddress.kubernetes.io/managed-by': 'ipallocator.k8s.io' } } });

@@ -103,7 +103,7 @@ describe('other workloads', () => {
     expect(fake.list('pods', 'default').map(({ metadata }: AnyObject) => metadata.name)).toEqual(['db-0']);
   });
 
-  test('claims of a StatefulSet go with it, or with the pods that are too many, as its policy says', () => {
+  test('claims of a StatefulSet follow its retention policy on deletion and scale-down', () => {
     const fake = cluster();
     const set = (replicas: number, whenScaled: string): AnyObject => ({
       metadata: { name: 'db' },
@@ -235,7 +235,7 @@ describe('other workloads', () => {
     expect(fake.list('pods', 'shop')).toEqual([]);
   });
 
-  test('many namespaces go at once: who deletes them may ask twenty times as often as other controllers', () => {
+  test('deletes many namespaces at once, with twenty times the usual rate limit', () => {
     const fake = cluster();
     const names = Array.from({ length: 40 }, (_, index) => `shop-${index}`);
     for (const name of names)

@@ -74,7 +74,7 @@ describe('preemption', () => {
     expect(decide(pod('important', 1000, '0', ports))).toMatchObject({ node: 'a', victims: ['low'] });
   });
 
-  test('says why not', () => {
+  test('explains why it cannot help', () => {
     const { cache, pod, decide } = cluster('a', 'b');
     cache.assume(pod('high', 100, '2'), 'a');
     cache.assume(pod('other', 100, '2'), 'b');
@@ -91,7 +91,7 @@ describe('preemption', () => {
     );
   });
 
-  test('a pod pinned to one node only hears about that one', () => {
+  test('considers only the one node that a pod is pinned to', () => {
     const { pod, decide } = cluster('a', 'b', 'c');
     const affinity = {
       nodeAffinity: {

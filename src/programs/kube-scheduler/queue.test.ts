@@ -39,7 +39,7 @@ describe('the scheduling queue', () => {
     ]);
   });
 
-  test('a refused pod waits for an event that its refusers care about', () => {
+  test('a rejected pod waits for an event that matters to the plugins that rejected it', () => {
     const queue = new SchedulingQueue();
     queue.add(pod('a'), 0, 0);
     const entry = queue.pop();
@@ -71,7 +71,7 @@ describe('the scheduling queue', () => {
     expect(waits).toEqual([1000, 2000, 4000, 8000, 10_000, 10_000]);
   });
 
-  test('after five minutes everybody is tried again', () => {
+  test('retries every pod after five minutes', () => {
     const queue = new SchedulingQueue();
     queue.add(pod('a'), 0, 0);
     const entry = queue.pop();

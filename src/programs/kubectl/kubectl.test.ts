@@ -145,7 +145,7 @@ describe('diff', () => {
 });
 
 describe('secrets in a diff', () => {
-  it('are masked, and told to change', () => {
+  it('are masked, and changes are still marked', () => {
     expect(masked({ before: { data: { a: 'MQ==', b: 'Mg==', c: 'Mw==' } }, after: { data: { a: 'MQ==', b: 'NA==' } } })).toEqual({
       before: { data: { a: '***', b: '*** (before)', c: '***' } },
       after: { data: { a: '***', b: '*** (after)' } },

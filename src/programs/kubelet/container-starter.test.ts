@@ -20,7 +20,7 @@ describe('a container', () => {
     expect(pod('p')['status']).toMatchObject({ phase: 'Running', containerStatuses: [{ restartCount: 0 }] });
   });
 
-  it('that must not run as root says why it does not', () => {
+  it('with runAsNonRoot explains why it does not start', () => {
     const { world, giveCidr, pod, create, events } = createNode();
     giveCidr();
     create('image', { securityContext: { runAsNonRoot: true }, containers: [container({})] });

@@ -96,7 +96,7 @@ describe('what a pod needs next', () => {
         containers: [container('a', 'EXITED', { exitCode: 1 })],
       }).killPod,
     ).toBe(true));
-  it('nothing for a pod that is well', () =>
+  it('nothing for a healthy pod', () =>
     expect(actions(pod(), { sandboxes: [sandbox()], containers: [container('web', 'RUNNING')] })).toMatchObject({
       killPod: false,
       containersToStart: [],
@@ -230,8 +230,9 @@ describe('admission on the node', () => {
   const allocatable = { cpu: '1', memory: '1Gi', pods: '2' };
   const asking = (cpu: string): Pod =>
     pod({ containers: [{ name: 'web', resources: { requests: { cpu } }, ports: [{ containerPort: 80, hostPort: 80 }] }] });
-  it('lets in what fits', () => expect(decideAdmission({ pod: asking('500m'), node: undefined, allocatable, others: [] })).toBeUndefined());
-  it('refuses what does not', () =>
+  it('admits a pod that fits', () =>
+    expect(decideAdmission({ pod: asking('500m'), node: undefined, allocatable, others: [] })).toBeUndefined());
+  it('rejects a pod that does not fit', () =>
     expect(
       decideAdmission({
         pod: asking('600m'),
@@ -261,7 +262,7 @@ describe('environment', () => {
     nodeName: 'w1',
     allocatable: { cpu: '2' },
   };
-  it('comes from everywhere', () => {
+  it('combines all sources', () => {
     const c: Container = {
       name: 'web',
       env: [
@@ -283,16 +284,16 @@ describe('environment', () => {
       KUBERNETES_PORT_443_TCP: 'tcp://10.96.0.1:443',
     });
   });
-  it('says what is missing', () => {
+  it('names a missing source', () => {
     const c: Container = { name: 'web', env: [{ name: 'A', valueFrom: { configMapKeyRef: { name: 'm', key: 'k' } } }] };
     expect(() => computeEnv(pod(), c, { ...sources, data: () => undefined })).toThrow('configmap "m" not found');
     expect(() => computeEnv(pod(), c, sources)).toThrow("couldn't find key k in ConfigMap default/m");
   });
-  it('leaves alone what it does not know', () => expect(expand('$(X) $Y $$', () => undefined)).toBe('$(X) $Y $'));
+  it('keeps unknown references as they are', () => expect(expand('$(X) $Y $$', () => undefined)).toBe('$(X) $Y $'));
 });
 
 describe('patches of a status', () => {
-  it('hold what differs', () =>
+  it('contain only the differences', () =>
     expect(
       diffStatus(
         { phase: 'Pending', conditions: [{ type: 'Ready', status: 'False', reason: 'x' }], gone: 1 },
@@ -313,7 +314,7 @@ describe('patches of a status', () => {
       ],
       gone: null,
     }));
-  it('are none when nothing does', () => expect(diffStatus({ a: [1], b: null }, { a: [1] })).toBeUndefined());
+  it('are skipped when nothing differs', () => expect(diffStatus({ a: [1], b: null }, { a: [1] })).toBeUndefined());
 });
 
 it('backs off, doubling, and forgets', () => {

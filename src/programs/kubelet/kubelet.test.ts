@@ -31,7 +31,7 @@ describe('a kubelet and its API server', () => {
     expect(api.requests.slice(before).filter((each) => each.resource !== 'leases').length).toBeLessThanOrEqual(2);
   });
 
-  it('runs a bound pod with three status patches, each after a look', () => {
+  it('runs a bound pod with three status patches, each after a GET', () => {
     const { api, world, giveCidr, pod, create, events } = createNode();
     giveCidr();
     const before = api.requests.length;
@@ -166,7 +166,7 @@ describe('a kubelet and its API server', () => {
     expect(node.processes().map(({ name }) => name)).toEqual(['containerd', 'kubelet']);
   });
 
-  it('gives the place of a pod that the API server has forgotten to another, though it is still ending', () => {
+  it('frees the resources of a pod that is deleted from the API, even while it still terminates', () => {
     const { api, world, node, giveCidr, pod, create } = createNode();
     giveCidr();
     const spec = (image: string): object => ({

@@ -20,7 +20,7 @@ function endOf(spec: object, graceSeconds = 30) {
 const stubborn = (name: string, more: object = {}) => ({ name, image: 'stubborn:1', imagePullPolicy: 'IfNotPresent', ...more });
 const web = (name: string) => ({ ...stubborn(name), image: 'web:1' });
 
-describe('the end of a pod', () => {
+describe('the termination of a pod', () => {
   it('is SIGTERM, the grace period, SIGKILL', () => {
     const { world, marks } = endOf({ containers: [stubborn('a')] });
     world.run(60_000);

@@ -12,7 +12,7 @@ const scrape = (atMs: number, cpuSeconds: number, startedMs = 1000): Batch => {
 };
 
 describe('resource text', () => {
-  it('leaves out what is incomplete, and a pod with it', () => {
+  it('drops incomplete samples and their pod', () => {
     const text =
       'container_cpu_usage_seconds_total{container="a",namespace="n",pod="p"} 1 5\n' +
       'container_memory_working_set_bytes{container="a",namespace="n",pod="p"} 7\n' +
@@ -31,7 +31,7 @@ describe('resource text', () => {
 });
 
 describe('metric store', () => {
-  it('needs two looks, and tells the rate between them', () => {
+  it('needs two scrapes, and reports the rate between them', () => {
     const store = new MetricStore(15_000);
     store.store(scrape(100_000, 1));
     expect(store.isReady).toBe(false);
@@ -44,7 +44,7 @@ describe('metric store', () => {
     expect(store.node('w1')?.cpuNanoCores).toBe(200_000_000);
   });
 
-  it('measures a young container from its start, and one that began anew not at all', () => {
+  it('measures a new container from its start, and skips a restarted one', () => {
     const store = new MetricStore(15_000);
     store.store(scrape(100_000, 1.2, 88_000));
     expect(store.pod('default/web')?.get('c')).toEqual({
@@ -57,7 +57,7 @@ describe('metric store', () => {
     expect(store.pod('default/web')).toBeUndefined();
   });
 
-  it('forgets what is gone, and keeps the earlier point while a kubelet repeats itself', () => {
+  it('forgets removed pods, and keeps the earlier point while a kubelet repeats a sample', () => {
     const store = new MetricStore(15_000);
     for (const [atMs, cpu] of [
       [100_000, 1],

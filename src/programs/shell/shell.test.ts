@@ -131,7 +131,7 @@ describe('shell-session', () => {
     expect(shell.text()).toBe('/tmp\n5\n');
     expect(shell.done).toMatchObject([{ exitCode: 0, prompt: 'root@laptop:/tmp# ' }, { exitCode: 1 }]);
   });
-  it('asks for the rest of what is not complete', () => {
+  it('prompts for the rest of an incomplete command', () => {
     const shell = session();
     shell.type('for i in 1 2\n');
     shell.type('do echo $i; done\n');
@@ -142,7 +142,7 @@ describe('shell-session', () => {
     shell.type('cat <<EOF\na\n\nb\nEOF\necho "c\nd"\nbash -c "sleep 1"\necho e\n');
     expect([shell.text(), shell.more.length, shell.done.length]).toEqual(['a\n\nb\nc\nd\ne\n', 5, 4]);
   });
-  it('takes what was typed while a command ran as the next lines, but for what the command has read', () => {
+  it('runs lines typed during a command afterwards, unless the command read them', () => {
     const shell = session();
     shell.type('sleep 10; read x\n');
     shell.type('one\necho $x two\n');

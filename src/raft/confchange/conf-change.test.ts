@@ -34,7 +34,7 @@ const changeList = fc.array(
 const transitions = fc.constantFrom('auto' as const, 'joint-implicit' as const, 'joint-explicit' as const);
 
 describe('a change of membership', () => {
-  test('ends, joint or not, where the changes say; on the way nobody is voter and learner at once', () => {
+  test('reaches the requested members, joint or not, and never has a member as both voter and learner', () => {
     fc.assert(
       fc.property(simple, changeList, transitions, (conf, changes, transition) => {
         const wanted = slowRoles(conf, changes);

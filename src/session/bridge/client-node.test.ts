@@ -105,7 +105,7 @@ describe('@kubernetes/client-node', () => {
     expect(forced.metadata?.managedFields?.some((each) => each.manager === 'other' && each.operation === 'Apply')).toBe(true);
   });
 
-  it('watches, and is told when it asks for what is gone', async () => {
+  it('watches, and gets an error for an expired resource version', async () => {
     const watch = new k8s.Watch(config);
     const seen: string[] = [];
     const abort = await watch.watch(
@@ -233,7 +233,7 @@ describe('@kubernetes/client-node', () => {
     );
   });
 
-  it('need not fetch twice what it has: discovery and OpenAPI answer 304 to who names their tag', async () => {
+  it('gets 304 for discovery and OpenAPI when it sends the ETag', async () => {
     const options: RequestOptions = {};
     await config.applyToHTTPSOptions(options);
     const get = (path: string, headers: Record<string, string>) =>
@@ -275,7 +275,7 @@ describe('@kubernetes/client-node', () => {
     await until(() => out.text().includes('404 Not Found'));
   });
 
-  it('forwards what is no HTTP', async () => {
+  it('forwards data that is not HTTP', async () => {
     const env = { BIND_PORT: '80', EXPECTED_CLIENT_DATA: 'abc', CHUNKS: '3', CHUNK_SIZE: '10', CHUNK_INTERVAL: '100' };
     const tester = {
       name: 'tester',
@@ -320,7 +320,7 @@ describe('@kubernetes/client-node', () => {
     await expect(getOverTls(config, pod, 8080, '/hostname')).rejects.toThrow(/wrong version number|packet length too long/);
   });
 
-  it('shows a client of a forwarded port as who it is', async () => {
+  it('passes the identity of the client through a forwarded port', async () => {
     // A pod on the network of its node: there the kubelet listens, and asks who comes.
     const pods = await core.listNamespacedPod({ namespace: 'kube-system', labelSelector: 'k8s-app=kube-proxy' });
     const pod = { namespace: 'kube-system', name: pods.items[0]?.metadata?.name as string };
@@ -337,7 +337,7 @@ describe('@kubernetes/client-node', () => {
   it.each([
     ['kube-controller-manager', 10_257, /^workqueue_adds_total\{name="deployment"\} [1-9]/m],
     ['kube-scheduler', 10_259, /^scheduler_schedule_attempts_total\{profile="default-scheduler",result="scheduled"\} [1-9]/m],
-  ])('reads what %s counts, as the conformance suite does', async (component, port, counted) => {
+  ])('reads the metrics of %s, as the conformance suite does', async (component, port, counted) => {
     const pod = { namespace: 'kube-system', name: `${component}-m-k8s` };
     const { certData, keyData } = config.getCurrentUser() as k8s.User;
     const text = (base64: string | undefined): string => Buffer.from(base64 ?? '', 'base64').toString();
@@ -351,7 +351,7 @@ describe('@kubernetes/client-node', () => {
     expect((await getOverTls(config, pod, port, '/healthz')).text).toMatch(/^HTTP\/1\.1 200 [^]*\r\n\r\nok$/);
   });
 
-  it('reads what kubelets and kube-proxies count', async () => {
+  it('reads the metrics of kubelets and kube-proxies', async () => {
     const read = (path: string) => core.connectGetNodeProxyWithPath({ name: 'm-k8s', path });
     expect(await read('metrics')).toMatch(/^kubelet_running_pods [1-9]\d*\n/m);
     expect(await read('metrics')).toContain('\nkubelet_node_name{node="m-k8s"} 1\n');

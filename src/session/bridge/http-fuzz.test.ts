@@ -75,8 +75,8 @@ function send(
   });
 }
 
-describe('the proxy under requests that nobody should send', () => {
-  it('answers each of them, and not with a fault of its own', async () => {
+describe('the proxy under malformed requests', () => {
+  it('answers each without an internal error', async () => {
     const random = createRandom(7, 'http');
     const maker = new RequestMaker(
       random,

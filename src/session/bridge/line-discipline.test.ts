@@ -10,7 +10,7 @@ function typed(keys: string): { readonly input: readonly string[]; readonly echo
   return { input, echo, ended };
 }
 
-describe('what a terminal makes of keys', () => {
+describe('the line discipline of a terminal', () => {
   it.each([
     ['a line', 'ls\r', ['ls\n'], 'ls\r\n'],
     ['an erased character', 'lx\u007fs\r', ['ls\n'], 'lx\b \bs\r\n'],

@@ -54,7 +54,7 @@ describe('the proxy', () => {
     expect(json(answer).items).toHaveLength(3);
   });
 
-  it('writes in lines for who reads, and the version for everybody', async () => {
+  it('indents JSON for human readers, and /version for all clients', async () => {
     expect((await call('GET', '/version')).text).toMatch(/^\{\n  "major": "1",\n/);
     expect((await call('GET', '/api/v1/namespaces/default', { headers: { 'user-agent': 'curl/8.0' } })).text).toContain(
       '\n  "kind": "Namespace",\n',
@@ -64,12 +64,12 @@ describe('the proxy', () => {
     );
   });
 
-  it('lets nobody in without the token', async () => {
+  it('refuses requests without the token', async () => {
     const answer = await call('GET', '/api/v1/nodes', { headers: { authorization: 'Bearer wrong' } });
     expect(answer.status).toBe(401);
   });
 
-  it('gives who asked for a certificate a real one, which lets its holder in as whom it names', async () => {
+  it('issues a real certificate for a signing request, which authenticates as its subject', async () => {
     const { requestPem, keyPem } = makeSigningRequest('jane', ['developers']);
     const path = '/apis/certificates.k8s.io/v1/certificatesigningrequests';
     const asked = {
@@ -126,7 +126,7 @@ describe('the proxy', () => {
     expect(json(await call('GET', '/api/v1/nodes', { ...as, cert: forged }))).toMatchObject({ code: 401, message: 'Unauthorized' });
   });
 
-  it('takes a body that is a JSON text for one', async () => {
+  it('accepts a JSON string as a body', async () => {
     const answer = await call('PATCH', '/api/v1/namespaces/default', {
       headers: { authorization: `Bearer ${token}`, 'content-type': 'application/merge-patch+json' },
       body: '"nonsense"',
@@ -281,7 +281,7 @@ describe('the proxy', () => {
     expect(lines.at(-1)).toMatchObject({ type: 'ADDED', object: { metadata: { name: 'later' } } });
   });
 
-  it('knows who shows its certificate', async () => {
+  it('authenticates a client certificate', async () => {
     const kubeconfig = readFileSync(served.kubeconfig, 'utf8');
     const read = (name: string) => Buffer.from(new RegExp(`${name}: (\\S+)`).exec(kubeconfig)?.[1] ?? '', 'base64').toString();
     const review = JSON.stringify({ apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview' });
@@ -297,7 +297,7 @@ describe('the proxy', () => {
     expect(shown.text).toContain('"username":"kubernetes-admin"');
   });
 
-  it('records what came through it: played again, it is the same history', () => {
+  it('records its requests, so that a replay has the same history', () => {
     const { run, world } = served;
     expect(run.inputs.length).toBeGreaterThan(10);
     // As it comes from a file or a link.
@@ -323,7 +323,7 @@ describe('the proxy', () => {
     expect(aheadMs()).toBeLessThan(5000);
   });
 
-  it("lets nobody in with a certificate that has expired by the cluster's clock, over TLS as over the years", async () => {
+  it('refuses a certificate that has expired by the clock of the cluster', async () => {
     const day = 86_400_000;
     const kubeconfig = readFileSync(served.kubeconfig, 'utf8');
     const read = (name: string) => Buffer.from(new RegExp(`${name}: (\\S+)`).exec(kubeconfig)?.[1] ?? '', 'base64').toString();

@@ -28,7 +28,7 @@ class SmallDisk {
 }
 
 describe('a disk that fills up', () => {
-  it('loses nothing: it is said once, and what waits is saved when there is room', () => {
+  it('loses nothing: warns once, and saves pending inputs when there is room again', () => {
     const path = join(folder, 'full.state');
     const run: Run = { version: 1, preset: 'bare', seed: 1, epochMs: 1767225600000, inputs: [] };
     const recorded = new RecordedRun(openCluster, run);

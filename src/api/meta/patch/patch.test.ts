@@ -45,13 +45,13 @@ describe('patches', () => {
     expect(applyMergePatch(target, patch)).toEqual(result);
   });
 
-  it('merge patch takes __proto__ for a name', () => {
+  it('merge patch treats __proto__ as an ordinary key', () => {
     const result = applyMergePatch({}, JSON.parse('{"__proto__":{"polluted":true}}') as Json);
     expect(({} as { polluted?: boolean }).polluted).toBeUndefined();
     expect(JSON.stringify(result)).toBe('{"__proto__":{"polluted":true}}');
   });
 
-  it('json patch tells what it misses', () => {
+  it('json patch names the missing path', () => {
     expect(applyJsonPatch({ a: 1 }, [{ op: 'replace', path: '/b', value: 2 }])).toHaveProperty('problem');
     expect(applyJsonPatch({ a: 1 }, [{ op: 'replace', path: '/a', value: 2 }])).toEqual({ value: { a: 2 } });
     expect(applyJsonPatch({ a: 1 }, [{ op: 'test', path: '/a', value: 2 }])).toEqual({ problem: 'testing value /a failed: test failed' });
@@ -147,7 +147,7 @@ describe('server-side apply', () => {
   it('refuses to take a field silently', () => {
     expect(apply(both, { shape: 'round', color: 'red' }, 'bob')).toBe('Apply failed with 1 conflict: conflict with "alice": .data.color');
   });
-  it('takes it with force, and gives up what is left out', () => {
+  it('takes it with force, and releases omitted fields', () => {
     const forced = apply(both, { shape: 'round', color: 'red' }, 'bob', true) as ApiObject;
     expect(owners(forced)).toEqual(['alice Apply {"f:data":{"f:size":{}}}', 'bob Apply {"f:data":{"f:color":{},"f:shape":{}}}']);
     expect(data(apply(forced, {}, 'alice'))).toEqual({ color: 'red', shape: 'round' });
@@ -158,7 +158,7 @@ describe('server-side apply', () => {
       'bob Apply {"f:data":{"f:color":{},"f:shape":{}}}',
     ]);
   });
-  it('does not refuse kubectl what it applied by itself before, and keeps the note of it', () => {
+  it('lets kubectl take over the fields of a client-side apply, and keeps the annotation', () => {
     const note = 'kubectl.kubernetes.io/last-applied-configuration';
     const before = {
       ...map({ a: '1', b: '1' }),
@@ -183,11 +183,11 @@ describe('server-side apply', () => {
     const changed = trackUpdate(created, { ...created, data: { a: '2', b: '3' } } as ApiObject, podSchema, writer('kubectl-edit'));
     expect(owners(changed)).toEqual(['kubectl-create Update {"f:data":{}}', 'kubectl-edit Update {"f:data":{"f:a":{},"f:b":{}}}']);
   });
-  it('names the members of a place before what is below them', () => {
+  it('lists the members of a path before their children', () => {
     const fields = parseFields({ 'f:a': { 'f:b': {} }, 'f:c': {} });
     expect([...fields.paths()].map(pathText)).toEqual(['.c', '.a.b']);
   });
-  it('keeps the time of the last change, and gives what nobody owned to somebody', () => {
+  it('keeps the time of the last change, and assigns unowned fields to a manager', () => {
     const { managedFields: _, ...metadata } = alice.metadata;
     const entries = (object: ApiObject | string) =>
       (object as ApiObject).metadata.managedFields?.map(({ manager, time }) => [manager, time === undefined ? '-' : 'told']);
@@ -199,7 +199,7 @@ describe('server-side apply', () => {
       'Apply failed with 1 conflict: conflict with "before-first-apply" using v1: .data.color',
     );
   });
-  it('remembers ten that update, and the rest as one', () => {
+  it('keeps ten updaters and merges the older ones', () => {
     let object = trackUpdate(undefined, map({ a: '1' }), podSchema, writer('u00'));
     for (let i = 1; i < 13; i++)
       object = trackUpdate(

@@ -38,7 +38,7 @@ describe('an applied object', () => {
       ),
     ).toEqual([]);
   });
-  it('is told of values of other types as structured-merge-diff does', () => {
+  it('reports wrong types as structured-merge-diff does', () => {
     expect(check({ replicas: 'three' })).toBe('.spec.replicas: expected numeric (int or float), got string');
     expect(check({ paused: 'yes' })).toBe('.spec.paused: expected boolean, got &{yes}');
     expect(containers({ name: 'a', env: [{ name: 'X', value: true }] })).toBe(
@@ -49,7 +49,7 @@ describe('an applied object', () => {
     );
     expect(check({ strategy: 'Recreate' })).toBe('.spec.strategy: expected map, got &{Recreate}');
   });
-  it('is told of fields that nobody knows, one for each object, and of keys', () => {
+  it('reports one unknown field per object, and bad list keys', () => {
     expect(containers({ name: 'a', imagePolicy: 'x', other: 1 })).toBe(
       '.spec.template.spec.containers[name="a"].imagePolicy: field not declared in schema',
     );

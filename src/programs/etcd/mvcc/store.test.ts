@@ -60,7 +60,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 );
 
 describe('the MVCC store', () => {
-  test('is what the model says, at every revision', () => {
+  test('matches a simple model at every revision', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), key, end, (steps, from, to) => {
         let store = new MvccStore();

@@ -34,7 +34,7 @@ describe('images', () => {
     'registry.k8s.io/sig-storage/csi-provisioner:v5.0.1',
     'quay.io/argoproj/argocd:v2.12.0',
     'weaveworksdemos/carts:0.4.8',
-  ])('%s is there, and nobody knows it', (image) => expect(exists(image)).toBe('unknown'));
+  ])('%s exists, as an unknown image', (image) => expect(exists(image)).toBe('unknown'));
 
   it.each([
     ['ngnix', 'no such repository'],
@@ -53,7 +53,7 @@ describe('images', () => {
     ['openjdk', 'no such tag'],
   ])('%s: %s', (image, why) => expect(exists(image)).toBe(why));
 
-  it('hold programs that this world has', () => {
+  it('name only programs that exist', () => {
     for (const image of knownImages.values()) {
       const { program, programs: held = {} } = contentOf(image, 'latest', '');
       for (const name of [program, ...Object.values(held)])

@@ -66,7 +66,7 @@ describe('quota', () => {
     const made = yield* client.create<Any>(core('resourcequotas'), 'default', quota(name, spec, used));
     yield* client.updateStatus(core('resourcequotas'), 'default', { ...made, status: quota(name, spec, used)['status'] } as Any);
   }
-  it('is booked by what matches its scopes, and refused in one sentence', () => {
+  it('is charged for objects that match its scopes, and refuses with one message', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client) {
       yield* prepare(client);
@@ -137,7 +137,7 @@ describe('limits', () => {
 });
 
 describe('limit ranges', () => {
-  it('are in order with themselves', () => {
+  it('must be consistent', () => {
     const { run } = startTestApiserver();
     const limits = [
       { type: 'Container', min: { cpu: '1' }, max: { cpu: '500m' }, default: { pods: '1' }, maxLimitRequestRatio: { memory: '500m' } },
@@ -167,7 +167,7 @@ describe('limit ranges', () => {
 });
 
 describe('runtime classes', () => {
-  it('bring their overhead and where their pods may run', () => {
+  it('add their overhead and scheduling constraints to pods', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client) {
       yield* prepare(client);

@@ -88,7 +88,7 @@ describe('restricted', () => {
       'seccompProfile (pod or container "a" must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost")',
     ]);
   });
-  it('lets root be root in users of its own', () => {
+  it('allows root inside a user namespace', () => {
     expect(
       check('restricted', { hostUsers: false, ...one({ securityContext: { ...hardened, runAsNonRoot: false, runAsUser: 0 } }) }),
     ).toEqual([]);

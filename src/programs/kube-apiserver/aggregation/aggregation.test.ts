@@ -84,7 +84,7 @@ function* condition(client: ApiClient): Task<string> {
 }
 
 describe('aggregation', () => {
-  it('follows a server from nothing to answers', () => {
+  it('tracks a backend from missing to available', () => {
     const { run } = startTestApiserver(1, fakeEtcd, [neighbour]);
     const result = run(
       function* (client, host) {

@@ -20,7 +20,7 @@ rules:
 `;
 
 describe('the audit log', () => {
-  it('has what the policy asks for: who, what, why, and the objects', () => {
+  it('records the user, request, decision and objects that the policy asks for', () => {
     const { run, world } = startTestApiserver(1, fakeEtcd, [], ['--audit-log-path=/var/log/audit.log', '--audit-policy-file=/audit.yaml'], {
       '/audit.yaml': policy,
     });
@@ -68,7 +68,7 @@ describe('the audit log', () => {
     '',
     'kind: Policy\napiVersion: audit.k8s.io/v1\nrules: []\n',
     'kind: Policy\napiVersion: audit.k8s.io/v1\nrules:\n- level: Everything\n',
-  ])('a policy that is none is refused: %#', (text) => {
+  ])('an invalid policy is refused: %#', (text) => {
     expect(() => AuditPolicy.parse(text)).toThrow();
   });
 });

@@ -63,21 +63,21 @@ describe('a server that finds bootstrap roles', () => {
     rules: [{ apiGroups: ['x'], resources: ['y'], verbs: ['get'] }],
   } as unknown as BootstrapObject;
   const wanted = clusterRoles().find((each) => each.metadata.name === 'system:basic-user') as BootstrapObject;
-  it('gives back what was taken and leaves what was added', () => {
+  it('restores removed rules and keeps added ones', () => {
     const whole = reconciled(view, wanted);
     expect((whole?.['rules'] as unknown[])[0]).toEqual({ apiGroups: ['x'], resources: ['y'], verbs: ['get'] });
     expect(missingRules(whole?.['rules'] as never, wanted['rules'] as never)).toEqual([]);
     expect(whole?.metadata.annotations).toEqual({ 'rbac.authorization.kubernetes.io/autoupdate': 'true' });
     expect(reconciled(whole as BootstrapObject, wanted)).toBeUndefined();
   });
-  it('leaves alone who says so', () =>
+  it('skips roles that opt out of updates', () =>
     expect(
       reconciled(
         { ...view, metadata: { ...view.metadata, annotations: { 'rbac.authorization.kubernetes.io/autoupdate': 'false' } } },
         wanted,
       ),
     ).toBeUndefined());
-  it('makes a binding to another role anew', () => {
+  it('recreates a binding that refers to another role', () => {
     const binding = clusterRoleBindings().find((each) => each.metadata.name === 'system:basic-user') as BootstrapObject;
     expect(mustBeReplaced({ ...binding, roleRef: { ...(binding['roleRef'] as object), name: 'x' } }, binding)).toBe(true);
     expect(mustBeReplaced(binding, binding)).toBe(false);

@@ -42,7 +42,7 @@ function* get(client: ApiClient, path: string, headers: Readonly<Record<string, 
 }
 
 describe('aggregated discovery', () => {
-  it('has a tag of its content, is not sent twice, and is sent again when it changed', () => {
+  it('has an ETag, answers 304, and is sent again after a change', () => {
     const result = startTestApiserver().run(function* (client, host) {
       const ask = (headers: Readonly<Record<string, string>> = {}): Task<Answer> =>
         get(client, '/apis', { accept: aggregated, ...headers });
@@ -68,7 +68,7 @@ describe('aggregated discovery', () => {
 });
 
 describe('OpenAPI', () => {
-  it('of the second version: a tag, for JSON and protobuf', () => {
+  it('v2 has an ETag, for JSON and protobuf', () => {
     const result = startTestApiserver().run(function* (client, host) {
       const first = yield* get(client, '/openapi/v2');
       const again = yield* get(client, '/openapi/v2', { 'if-none-match': `"other", W/${first.tag}` });
@@ -88,7 +88,7 @@ describe('OpenAPI', () => {
     expect([changed.status, changed.tag === first.tag]).toEqual([200, false]);
   });
 
-  it('of the third version: who names the hash keeps the document, and an old hash leads to the new one', () => {
+  it('v3 is cacheable by hash, and an old hash redirects to the new one', () => {
     const result = startTestApiserver().run(function* (client, host) {
       const index = yield* get(client, '/openapi/v3');
       const url = (document: Answer, name: string): string =>
@@ -123,7 +123,7 @@ describe('OpenAPI', () => {
     expect(added).toMatch(/hash=[0-9A-F]{128}$/);
   });
 
-  it('is named alike by every server, whatever came first', () => {
+  it('has the same hash on every server, in any order of creation', () => {
     const { run } = startTestApiserver(2, fakeEtcd);
     const other = {
       ...definition,

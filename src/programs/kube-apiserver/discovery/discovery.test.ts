@@ -29,7 +29,7 @@ describe.skipIf(!hasReference)('discovery equals that of v1.36 (skipped without 
   });
 });
 
-test('a custom resource says what it is stored as, in each version that is served', () => {
+test('a custom resource has its storage version hash in every served version', () => {
   const hashes = startTestApiserver().run(function* (client, host) {
     const version = (name: string, storage: boolean): object => ({
       name,

@@ -46,7 +46,7 @@ describe('a priority level', () => {
   }
   const shape = (seats: number, queuing: LevelShape['queuing']): LevelShape => ({ name: 'l', exempt: false, seats, queuing });
 
-  it('seats so many at a time; a flow that floods does not keep another waiting', () => {
+  it('limits concurrency; a flooding flow does not starve another', () => {
     const notes = inWorld((host, note) => {
       const level = new PriorityLevel(host, shape(1, { queues: 64, handSize: 1, queueLengthLimit: 50 }), '');
       function* request(flow: string) {
@@ -61,7 +61,7 @@ describe('a priority level', () => {
     expect(notes).toEqual(['0 flood at once', '100 flood waited', '200 calm waited', '300 flood waited', '400 flood waited']);
   });
 
-  it('refuses when its queue is full, when it has none, and who waited too long', () => {
+  it('rejects a request if the queue is full, there is no queue, or it waited too long', () => {
     const notes = inWorld((host, note) => {
       const queued = new PriorityLevel(host, shape(1, { queues: 1, handSize: 1, queueLengthLimit: 1 }), '');
       const strict = new PriorityLevel(host, shape(1, undefined), '');
@@ -90,7 +90,7 @@ describe('a priority level', () => {
 });
 
 describe('the server', () => {
-  it('says in each answer of which flow it was, and in each schema whether its level is there', () => {
+  it('names the flow in each response, and marks schemas whose level is missing', () => {
     const { run, world } = startTestApiserver();
     run(function* (client) {
       yield* client.create(flow('flowschemas'), '', {
@@ -121,7 +121,7 @@ describe('the server', () => {
     expect(result).toEqual([true, true, ['False', 'Found'], ['True', 'NotFound']]);
   });
 
-  it('refuses with 429 who finds neither seat nor queue', () => {
+  it('answers 429 when there is neither a seat nor room in a queue', () => {
     const { run, events } = startTestApiserver(1, fakeEtcd, [], ['--max-requests-inflight=1', '--max-mutating-requests-inflight=0']);
     run(function* (client) {
       yield* client.create(flow('prioritylevelconfigurations'), '', {
@@ -183,7 +183,7 @@ describe('the server', () => {
     ).toBe('concurrency-limit');
   });
 
-  it('takes no schema or level that it could not read', () => {
+  it('refuses invalid schemas and levels', () => {
     const { run } = startTestApiserver();
     const make = (resource: string, kind: string, name: string, spec: object) =>
       run(function* (client) {

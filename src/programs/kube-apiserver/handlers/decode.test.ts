@@ -4,7 +4,7 @@ import { ApiError } from '../../../client/api-error.ts';
 import { startTestApiserver } from '../testing/test-apiserver.ts';
 
 describe('bodies of another kind', () => {
-  it('are refused for what they are', () => {
+  it('are refused, and the error names their kind', () => {
     const scheme = 'in scheme "pkg/api/legacyscheme/scheme.go:30"';
     const rows: readonly (readonly [path: string, body: object, message: string])[] = [
       [

@@ -43,7 +43,7 @@ describe('list options', () => {
     [`watch=1&${match}=NotOlderThan`, `422 ${match}: Forbidden: ${match} is forbidden for watch unless sendInitialEvents is provided`],
   ])('%s', (query, expected) => expect(read(query)).toBe(expected));
 
-  it('are kept to', () => {
+  it('are obeyed', () => {
     const { run } = startTestApiserver();
     const maps: ResourceRef = { group: '', version: 'v1', resource: 'configmaps' };
     const path = '/api/v1/namespaces/default/configmaps';

@@ -60,7 +60,7 @@ const twice =
   '{"spec":{"unknown":1,"paused":true,"paused":false,' +
   '"template":{"spec":{"containers":[{"name":"c","odd":true,"image":"a","image":"b"}]}}}}';
 
-describe('a strict patch with fields that nobody knows, or twice', () => {
+describe('a strict patch with unknown or duplicate fields', () => {
   it('is invalid: a merge shows its result', () => {
     const [answer] = answers([merge, twice]);
     const problems =
@@ -110,7 +110,7 @@ describe('a strict patch with fields that nobody knows, or twice', () => {
     });
   });
 
-  it('is warned of, problem by problem, where warnings are asked for, and passes where they are not', () => {
+  it('gives one warning per problem with Warn, and passes with Ignore', () => {
     const [merged, merging, operations, ignored, applied] = answers(
       [merge, twice, 'Warn'],
       [strategic, '{"spec":{"b":1,"a":1}}', 'Warn'],
@@ -142,7 +142,7 @@ describe('a strict patch with fields that nobody knows, or twice', () => {
 });
 
 describe('a patch whose result cannot be read', () => {
-  it('is invalid in the words of what reads it', () => {
+  it('is invalid, with the message of the decoder', () => {
     const found = answers(
       [merge, '{"spec":{"replicas":"two"}}', 'Ignore'],
       [strategic, '{"spec":{"replicas":"two"}}', 'Ignore'],

@@ -30,8 +30,8 @@ const apply = (
     query: { fieldManager: manager, ...query },
   });
 
-describe('what a write asks for', () => {
-  it('is refused when it does not go together', () => {
+describe('a write', () => {
+  it('is refused if its options contradict each other', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client) {
       yield* client.create(deployments, 'default', web as ApiObject);
@@ -86,7 +86,7 @@ describe('what a write asks for', () => {
     });
   });
 
-  it('is noted as an apply, also of a status and of a scale, where the owner of the replicas is asked', () => {
+  it('is recorded as an apply for status and scale too, and conflicts with the owner of replicas', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client) {
       yield* apply(client, 'web', 'owner', { ...web, status: { replicas: 7 } });
@@ -118,7 +118,7 @@ describe('what a write asks for', () => {
     });
   });
 
-  it('makes the writer the owner of what is filled in for him, and he stays it', () => {
+  it('makes the writer the lasting owner of defaulted fields', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client) {
       const made = yield* client.create(deployments, 'default', web as ApiObject);
@@ -135,7 +135,7 @@ describe('what a write asks for', () => {
     ]);
   });
 
-  it('makes nobody the owner of what every object has', () => {
+  it('leaves the standard fields without an owner', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client) {
       const resources = { requests: { cpu: '1' } };

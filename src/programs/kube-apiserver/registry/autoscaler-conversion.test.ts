@@ -65,7 +65,7 @@ const scaler = {
 } as unknown as StoredObject;
 
 describe('autoscalers as v1', () => {
-  it('say what v1 has fields for, and keep the rest in annotations', () => {
+  it('use the fields of v1, and keep the rest in annotations', () => {
     const old = autoscalerFromStorage(scaler);
     expect(old['spec']).toEqual({
       scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' },
@@ -90,7 +90,7 @@ describe('autoscalers as v1', () => {
     expect(autoscalerToStorage(autoscalerFromStorage(scaler))).toEqual(scaler);
   });
 
-  it('aim at 80 % of the cpu when nothing is said', () => {
+  it('target 80 % CPU by default', () => {
     const { spec, status } = autoscalerToStorage({
       apiVersion: 'autoscaling/v1',
       kind: 'HorizontalPodAutoscaler',

@@ -3,7 +3,7 @@ import { eventFromStorage, eventToStorage } from './event-conversion.ts';
 
 const about = { metadata: { name: 'e', namespace: 'default' }, reason: 'r' };
 
-test('an event of events.k8s.io is stored as a core one, which says what there is nothing to say of', () => {
+test('an event of events.k8s.io is stored as a core event, with its empty fields', () => {
   const stored = eventToStorage({ apiVersion: 'events.k8s.io/v1', kind: 'Event', ...about, note: 'n' });
   expect(stored).toEqual({
     apiVersion: 'v1',
@@ -16,14 +16,14 @@ test('an event of events.k8s.io is stored as a core one, which says what there i
   });
 });
 
-test('a series says how often, even never, in one form alone', () => {
+test('only one of the two forms keeps a series count of zero', () => {
   const series = { count: 0, lastObservedTime: '2026-01-01T00:00:00.000000Z' };
   const stored = eventToStorage({ apiVersion: 'events.k8s.io/v1', kind: 'Event', ...about, series });
   expect(stored['series']).toEqual({ lastObservedTime: series.lastObservedTime });
   expect(eventFromStorage(stored)['series']).toEqual(series);
 });
 
-test('it comes back without what is nothing, and so does what was written as a core one', () => {
+test('empty fields are dropped on the way back, also for events written as core events', () => {
   const served = { apiVersion: 'events.k8s.io/v1', kind: 'Event', ...about, note: 'n', deprecatedSource: {} };
   expect(eventFromStorage(eventToStorage(served))).toEqual(served);
   expect(

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { checkSkew, enforceSkew } from './versions.ts';
 
-describe('what may be upgraded to what', () => {
+describe('the version skew policy', () => {
   it('one minor version up with a kubeadm of that version', () => {
     expect(checkSkew('v1.35.0', 'v1.36.2', 'v1.36.2', ['v1.35.0', 'v1.33.4'])).toEqual({ fatal: [], skippable: [] });
     expect(checkSkew('v1.36.1', 'v1.36.2', 'v1.36.2', ['v1.36.1'])).toEqual({ fatal: [], skippable: [] });

@@ -19,7 +19,7 @@ function described(group: string, kind: string, object: Any): string {
 }
 
 describe('descriptions', () => {
-  it('tell of every kind of volume', () => {
+  it('cover every kind of volume', () => {
     const text = described('', 'PersistentVolume', {
       spec: {
         accessModes: ['ReadWriteMany', 'ReadWriteOnce'],
@@ -40,7 +40,7 @@ describe('descriptions', () => {
         '    SecretRef:          &SecretReference{Name:s,Namespace:n,}\n    InitiatorName:      <none>\n',
     );
   });
-  it('tell of every kind of metric', () => {
+  it('cover every kind of metric', () => {
     const target = { type: 'AverageValue', averageValue: '1k' };
     const text = described('autoscaling', 'HorizontalPodAutoscaler', {
       spec: {

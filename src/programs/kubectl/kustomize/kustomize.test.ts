@@ -20,7 +20,7 @@ const base = {
 };
 
 describe('kustomize', () => {
-  test('names with the real one’s hash, and everything that means them follows', () => {
+  test('generates the same name hash as kustomize, and updates all references', () => {
     const [config, service, deployment] = build(base, '/base');
     expect(config.metadata).toEqual({ name: 'conf-gh245c244c', labels: { team: 'x' }, annotations: { note: 'hi' } });
     expect(service.spec.selector).toEqual({ app: 'web', team: 'x' });
@@ -73,7 +73,7 @@ describe('kustomize', () => {
     ]);
   });
 
-  test('what is not there is said as kustomize says it', () => {
+  test('reports missing files as kustomize does', () => {
     expect(() => build({}, '/nowhere')).toThrow("must build at directory: not a valid directory: evalsymlink failure on '/nowhere'");
     expect(() => build({ '/a/kustomization.yaml': '{}' }, '/a')).toThrow('kustomization.yaml is empty');
     expect(() => build({ '/a/kustomization.yaml': 'foo: bar' }, '/a')).toThrow('invalid Kustomization: json: unknown field "foo"');

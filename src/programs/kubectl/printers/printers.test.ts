@@ -66,7 +66,7 @@ describe('go-template', () => {
   ])('refuses %s', (template, message) => {
     expect(() => new GoTemplate(template).execute(data)).toThrow(message);
   });
-  it('misses keys where it is told to', () => {
+  it('fails on missing keys when they are not allowed', () => {
     expect(() => new GoTemplate('{{.metadata.nope}}', true).execute(data)).toThrow('map has no entry for key "nope"');
   });
 });
@@ -85,7 +85,7 @@ describe('tables', () => {
     writer.write('Name:\tx\nLabels:\ta=b\n\tc=d\nData:\n  a\tb\n  cccc\td\t1\nEvents:\t<none>\n');
     expect(writer.flush()).toBe('Name:    x\nLabels:  a=b\n         c=d\nData:\n  a      b\n  cccc   d  1\nEvents:  <none>\n');
   });
-  it('sorts names by their letters, amounts by what they are, and turns those around that have nothing', () => {
+  it('sorts names as text and quantities by value, and reverses items without the field', () => {
     const sorted = (values: readonly unknown[]): unknown[] =>
       sortBy(
         values.map((v, i) => ({ v, i })),

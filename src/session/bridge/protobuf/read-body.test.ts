@@ -141,7 +141,7 @@ describe('protobuf bodies', () => {
     expect(problemOf(bytes)).toMatchObject(problem);
   });
 
-  it('goes only so deep', () => {
+  it('limits the nesting depth', () => {
     const depth = (levels: number): Buffer => {
       let schema: Buffer = Buffer.alloc(0);
       for (let i = 0; i < levels; i++) schema = field(28, schema);

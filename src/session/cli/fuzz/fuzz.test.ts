@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { fuzz } from './fuzz.ts';
 import { tryKinds } from './try-kinds.ts';
 
-describe('what else comes from outside', () => {
+describe('other untrusted input', () => {
   it('crashes nothing and loses nothing', async () => {
     const problems: string[] = [];
     const tried = await tryKinds({
@@ -17,8 +17,8 @@ describe('what else comes from outside', () => {
   }, 120_000);
 });
 
-describe('the API server under requests that nobody should send', () => {
-  it('answers each, keeps only what it may keep, and stays what it was', () => {
+describe('the API server under malformed requests', () => {
+  it('answers each, stores only valid objects, and stays healthy', () => {
     const result = fuzz({ seed: 2026, count: 3000, budgetMs: Infinity, cpuMs: () => 0 });
     expect(result.problems).toEqual([]);
     expect(result.checked).toBeGreaterThan(50);

@@ -42,7 +42,7 @@ const createDeployment = (client: ApiClient, name: string, replicas: number, lab
   }, withStatus);
 
 describe('validating policies', () => {
-  it('deny by the first failure, say what they were told to, and look at variables and parameters', () => {
+  it('deny on the first failure with the configured message, using variables and parameters', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client) {
       yield* client.create(maps, 'default', {
@@ -188,7 +188,7 @@ describe('validating policies', () => {
     ]);
   });
 
-  it('know what the requester may do', () => {
+  it('can check the permissions of the requester', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client) {
       yield* make(
@@ -308,7 +308,7 @@ describe('mutating policies', () => {
     );
   });
 
-  it('that make something else of an object are refused', () => {
+  it('are refused if they change the identity of the object', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client) {
       for (const object of mutating('odd', [
@@ -326,7 +326,7 @@ describe('mutating policies', () => {
     );
   });
 
-  it('bring containers that the plugins before them see in a second round', () => {
+  it('add containers that earlier plugins see on reinvocation', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client) {
       const core = (resource: string): ResourceRef => ({ group: '', version: 'v1', resource });

@@ -93,7 +93,7 @@ const map = (name: string, labels: object = {}): Any => ({ apiVersion: 'v1', kin
 const world = () => startTestApiserver(1, fakeEtcd, [neighbour]);
 
 describe('validating webhooks', () => {
-  it('refuse, warn, and are asked only about what they want', () => {
+  it('deny, warn, and receive only matching requests', () => {
     const { run, events } = world();
     const result = run(function* (client) {
       yield* configure(
@@ -126,7 +126,7 @@ describe('validating webhooks', () => {
     );
   });
 
-  it('that cannot be asked refuse or let pass, as their policy says', () => {
+  it('follow their failure policy when unreachable', () => {
     const { run } = world();
     const attempt = (path: string, more: object = {}) => {
       const name = `w${Object.keys(more).length}${path.slice(1)}`.replace(/[^a-z0-9]/g, '');
@@ -195,7 +195,7 @@ describe('validating webhooks', () => {
 });
 
 describe('mutating webhooks', () => {
-  it('patch one after the other, and again where they asked to be asked', () => {
+  it('patch in order, and are reinvoked if their policy asks for it', () => {
     const { run } = world();
     const result = run(function* (client) {
       yield* configure(client, 'Mutating', 'a', webhook('/label', { reinvocationPolicy: 'IfNeeded' }));
