@@ -136,7 +136,7 @@ export class Flow {
     if (!isFollowedPod || workloads.has(objectOfKey(this.leadKey).resource)) return;
     const { spec, status } = after as Pod;
     if (isConditionTrue(status?.conditions, 'Ready'))
-      this.finish(event, sentence('done.pod', { pod: this.pod.name, node: spec.nodeName ?? '' }));
+      this.finish(event, sentence('done.pod', { pod: this.pod.name, node: spec?.nodeName ?? '' }));
   }
 
   private onReceived(event: TraceEvent, { verb, userAgent, resource, namespace, name }: EventOf<'apiserver.received'>): void {

@@ -40,7 +40,7 @@ function initText(pod: Pod): string | undefined {
 /** The STATUS column: `Running`, `CrashLoopBackOff`, `Init:0/2`, `Terminating`... */
 export function podStatusText(pod: Pod): string {
   const { phase = '', reason, conditions, containerStatuses = [] } = pod.status ?? {};
-  if (pod.metadata.deletionTimestamp !== undefined) {
+  if (pod.metadata?.deletionTimestamp !== undefined) {
     if (reason === 'NodeLost') return 'Unknown';
     if (phase !== 'Succeeded' && phase !== 'Failed') return 'Terminating';
   }

@@ -74,14 +74,14 @@ for (const [preset, kind] of [
         selectableFields: fields.map((each) => ({ jsonPath: `.${each}` })),
       });
       const definition = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions/hosts.stable.example.com';
-      // The pair of the test speaks for one name.
+      // The test certificate is valid only for this Service name.
       const service = { namespace: 'default', name: 'e2e-test-webhook', path: '/crdconvert', port: 9443 };
-      bench.ok(
-        'PATCH',
-        '/api/v1/namespaces/default/services/e2e-test-webhook',
-        { spec: { selector: { app: 'sample-crd-conversion-webhook' }, ports: [{ port: 9443, targetPort: 9444 }] } },
-        { 'content-type': 'application/merge-patch+json' },
-      );
+      bench.create({
+        apiVersion: 'v1',
+        kind: 'Service',
+        metadata: { name: service.name },
+        spec: { selector: { app: 'sample-crd-conversion-webhook' }, ports: [{ port: 9443, targetPort: 9444 }] },
+      });
       bench.create({
         apiVersion: 'apiextensions.k8s.io/v1',
         kind: 'CustomResourceDefinition',
@@ -165,12 +165,6 @@ for (const [preset, kind] of [
       for (const each of [host1, port80, old80]) each.stop();
       bench.ok('DELETE', definition);
       bench.until(() => String(bench.ask('GET', definition).status), '404', 30_000);
-      bench.ok(
-        'PATCH',
-        '/api/v1/namespaces/default/services/e2e-test-webhook',
-        { spec: { selector: { app: 'hook' }, ports: [{ port: 8443, targetPort: 8444 }] } },
-        { 'content-type': 'application/merge-patch+json' },
-      );
     });
   });
 }

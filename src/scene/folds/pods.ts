@@ -2,6 +2,7 @@
 import { podStatusText } from '../../api/core/pod-row.ts';
 import type { ContainerStatus, Pod } from '../../api/generated/core-v1.ts';
 import { isConditionTrue } from '../../api/meta/conditions.ts';
+import type { ObjectMeta } from '../../api/meta/object.ts';
 import { parseTime } from '../../api/meta/time.ts';
 import { milliValue, wholeValue } from '../../api/meta/quantity.ts';
 import type { PodRecord } from '../records.ts';
@@ -94,7 +95,8 @@ function stateOf(status: ContainerStatus | undefined): { readonly state: string;
 const noLabels: Readonly<Record<string, string>> = {};
 
 export function podRecord(pod: Pod, uid: string, epochMs: number): PodRecord {
-  const meta = pod.metadata;
+  // etcdctl can store any value under a pod's key.
+  const meta: Partial<ObjectMeta> = pod.metadata ?? {};
   const statuses = pod.status?.containerStatuses ?? [];
   const sidecars = (pod.spec?.initContainers ?? []).filter((container) => container.restartPolicy === 'Always');
   const initStatuses = pod.status?.initContainerStatuses ?? [];
