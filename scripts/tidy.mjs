@@ -1,8 +1,9 @@
 // Project rules that no linter checks: no floating tasks, and nothing asynchronous or engine-dependent in simulated code. A floating task
-// is a generator that is never run: `host.clock.sleep(5)` without `yield*`.
+// is a generator that is never run: `host.clock.sleep(5)` without `yield*`. density.mjs has the limits on files and lines.
 import ts from 'typescript';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
+import { findDensityProblems } from './density.mjs';
 
 const config = ts.getParsedCommandLineOfConfigFile(
   'tsconfig.sim.json',
@@ -55,6 +56,14 @@ for (const file of program.getSourceFiles()) {
     !readFileSync(file.fileName, 'utf8').trimStart().startsWith('/*')
   )
     problems.push(`${relative('.', file.fileName)}:1:1 the first line tells a newcomer what the file is for`);
+}
+for (const folder of ['src', 'scripts', 'bench', 'e2e', 'bin']) {
+  for (const name of readdirSync(folder, { recursive: true })) {
+    const path = `${folder}/${name.replaceAll('\\', '/')}`;
+    // Scripts write the files in generated/ and vendor/.
+    if (/\.(tsx?|mjs)$/.test(path) && !/\/(generated|vendor)\//.test(path))
+      problems.push(...findDensityProblems(path, readFileSync(path, 'utf8')));
+  }
 }
 if (files === 0) problems.push('no files were looked at');
 for (const problem of problems) console.log(problem);
