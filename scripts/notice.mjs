@@ -24,7 +24,8 @@ const text = `Terrarium
 Copyright the Terrarium authors. Licensed under the Apache License, Version 2.0 (see LICENSE).
 
 Field names and descriptions of API objects are generated at build time from @kubernetes/client-node (Apache-2.0).
-src/api/vendor holds facts and descriptions extracted from k8s.io/api, apimachinery and apiextensions-apiserver (The Kubernetes Authors, Apache-2.0).
+src/api/vendor holds facts and descriptions extracted from k8s.io/api, apimachinery and apiextensions-apiserver
+(The Kubernetes Authors, Apache-2.0).
 src/ui/panels/editor/examples/guestbook.yaml is an example of the Kubernetes project (Apache-2.0).
 Kubernetes is a registered trademark of The Linux Foundation; this project is not affiliated with it.
 

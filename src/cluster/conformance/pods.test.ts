@@ -257,7 +257,7 @@ for (const preset of ['default', 'conformance'] as const) {
       );
     });
 
-    it('probes: failing exec, HTTP and gRPC probes restart the container, passing ones do not; readiness is delayed or never reached', () => {
+    it('probes: liveness by exec, HTTP, gRPC and TCP restarts only on failure; readiness comes late or never', () => {
       const probe = (handler: Json, more: Json = {}): Json => ({
         livenessProbe: { ...handler, initialDelaySeconds: 15, failureThreshold: 1, ...more },
       });

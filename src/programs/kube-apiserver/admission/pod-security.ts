@@ -184,6 +184,6 @@ function podWarnings(namespace: string, enforce: LevelVersion, pods: readonly St
   if (pods.length > maxPods)
     warnings.push('new PodSecurity enforce level only checked against ' + `the first ${maxPods} of ${pods.length} existing pods`);
   if (lines.length > 0)
-    warnings.push(`existing pods in namespace ${JSON.stringify(namespace)} ` + `violate the new PodSecurity enforce level ${level}`);
+    warnings.push(`existing pods in namespace ${JSON.stringify(namespace)} violate the new PodSecurity enforce level ${level}`);
   return [...warnings, ...lines];
 }
