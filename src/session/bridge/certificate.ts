@@ -1,7 +1,7 @@
 // The proxy's CA and the real X.509 certificates that it issues. Node can sign but cannot create certificates, so this file encodes them
 // (DER, RFC 5280).
 import ipaddr from 'ipaddr.js';
-import { createPrivateKey, generateKeyPairSync, randomBytes, sign, type KeyObject } from 'node:crypto';
+import { createHash, createPrivateKey, createPublicKey, generateKeyPairSync, randomBytes, sign, type KeyObject } from 'node:crypto';
 import { isIP } from 'node:net';
 import { bits, der, integer, objectId, octets, sequence, set, yes } from './der-writer.ts';
 
@@ -111,6 +111,7 @@ export function certify(
   );
 }
 
+const keyId = (publicKey: Buffer): Buffer => createHash('sha256').update(publicKey).digest().subarray(0, 20);
 const spki = (key: KeyObject): Buffer => key.export({ type: 'spki', format: 'der' });
 const keyPem = (key: KeyObject): string => key.export({ type: 'pkcs8', format: 'pem' }) as string;
 const fromNow = (validMs: number): { readonly notBeforeMs: number; readonly notAfterMs: number } => ({
@@ -130,6 +131,11 @@ interface Unsigned {
 
 function signed({ issuer, subject, publicKey, extensions, notBeforeMs, notAfterMs, serial }: Unsigned, signer: KeyObject): string {
   const algorithm = sequence(objectId('1.2.840.10045.4.3.2'));
+  // Strict verifiers, such as Python 3.13 by default, refuse certificates without subject and authority key identifiers.
+  const identifiers = [
+    extension('2.5.29.14', false, octets(keyId(publicKey))),
+    extension('2.5.29.35', false, sequence(der(0x80, keyId(spki(createPublicKey(signer)))))),
+  ];
   const body = sequence(
     der(0xa0, integer(Buffer.from([2]))),
     // A leading one keeps it positive and without leading zeros.
@@ -139,7 +145,7 @@ function signed({ issuer, subject, publicKey, extensions, notBeforeMs, notAfterM
     sequence(time(new Date(notBeforeMs)), time(new Date(notAfterMs))),
     subject,
     publicKey,
-    der(0xa3, sequence(...extensions)),
+    der(0xa3, sequence(...identifiers, ...extensions)),
   );
   const certificate = sequence(body, algorithm, bits(sign('sha256', body, signer)));
   const lines = certificate.toString('base64').replace(/.{64}/g, '$&\n').trimEnd();
