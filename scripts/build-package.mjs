@@ -1,5 +1,6 @@
 // Bundles the npm package's command, library and declarations into build/node/. Dependencies are bundled too, so installing needs nothing
 // else.
+import { spawn } from 'node:child_process';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { build } from 'esbuild';
 import ts from 'typescript';
@@ -11,20 +12,29 @@ const common = { bundle: true, platform: 'node', target: 'node20', logLevel: 'er
 rmSync(outdir, { recursive: true, force: true });
 await build({
   ...common,
-  entryPoints: { index: library, worker: 'src/session/bridge/library/worker.ts', terrarium: 'src/session/cli/terrarium.ts' },
+  entryPoints: { index: library, worker: 'src/session/cli/load-cluster.ts', terrarium: 'src/session/cli/terrarium.ts' },
   outdir,
   format: 'esm',
   splitting: true,
   banner: { js: 'import { createRequire as __createRequire } from "node:module"; const require = __createRequire(import.meta.url);' },
 });
-// Jest loads CommonJS.
+// Jest loads CommonJS, and Node 20 has no code cache for modules.
 await build({
   ...common,
-  entryPoints: [library],
-  outfile: `${outdir}/index.cjs`,
+  entryPoints: { index: library, cluster: 'src/session/cli/serve.ts' },
+  outdir,
+  outExtension: { '.js': '.cjs' },
+  supported: { 'dynamic-import': false },
   format: 'cjs',
   define: { 'import.meta.url': '__url' },
-  banner: { js: 'const __url = require("node:url").pathToFileURL(__filename).href;' },
+  banner: { js: '"use strict"; const __url = require("node:url").pathToFileURL(__filename).href;' },
 });
 const { outputText } = ts.transpileDeclaration(readFileSync(library, 'utf8'), {});
 for (const name of ['index.d.ts', 'index.d.cts']) writeFileSync(`${outdir}/${name}`, outputText);
+
+// One start writes the code cache for this version of Node.
+const cluster = spawn(process.execPath, [`${outdir}/terrarium.js`]);
+cluster.stdout.once('data', () => cluster.kill());
+cluster.on('exit', (status) => {
+  if (status !== 0 && !cluster.killed) throw new Error(`the packed command does not start: ${cluster.stderr.read()}`);
+});

@@ -1,10 +1,12 @@
 // `npm run serve -- --preset ha --port 0`: a cluster for a real kubectl. Prints one line KUBECONFIG=<path> once the cluster is up; SIGTERM
-// ends it.
+// ends it. In the package this file is also the entry of the library's threads, so that both share one bundle.
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
+import { isMainThread, workerData } from 'node:worker_threads';
 import { readManifests } from './manifests.ts';
 import { pageFolder } from './page-folder.ts';
-import { readServeFlags, ServeFlagsError, usage } from './serve-flags.ts';
+import { readServeFlags, ServeFlagsError, usage, type ServeFlags } from './serve-flags.ts';
+import { serveInThread } from '../bridge/library/worker.ts';
 import { serveWithPage, type ServedPage } from '../bridge/serve-page.ts';
 import { serveCluster, type ServedCluster } from '../bridge/serve-cluster.ts';
 
@@ -22,13 +24,6 @@ function readOptions() {
   }
 }
 
-const options = readOptions();
-if (options === 'help') {
-  console.log(usage);
-  process.exit(0);
-}
-const { preset, seed } = options;
-
 let served: ServedCluster | ServedPage | undefined;
 function stop(code: number): void {
   try {
@@ -39,28 +34,20 @@ function stop(code: number): void {
   }
   process.exit(code);
 }
-// Simulation errors go to `crash`. Any other exception belongs to one connection and ends only that.
-process.on('uncaughtException', (error) => {
-  if (served === undefined) crash(error);
-  else console.error(`a connection failed, and the server goes on: ${error.stack ?? error.message}`);
-});
-process.on('SIGTERM', () => stop(0));
-process.on('SIGINT', () => stop(0));
 
-function crash(error: unknown): void {
+function crash({ preset, seed }: ServeFlags, error: unknown): void {
   console.error(error instanceof Error ? (error.stack ?? error.message) : String(error));
   console.error(`the simulation has stopped: --preset ${preset} --seed ${seed}`);
   stop(1);
 }
 
 /** Serves the page that was built, or builds it first. */
-async function servePageOf(pagePort: number): Promise<void> {
+async function servePageOf(options: ServeFlags, pagePort: number): Promise<void> {
   if (!existsSync(`${pageFolder}index.html`)) {
     console.error('building the page...');
     const built = spawnSync('npm', ['run', '-s', 'build'], { stdio: ['ignore', 'inherit', 'inherit'] });
     if (built.status !== 0) fail('the page could not be built');
   }
-  if (options === 'help') return;
   const page = await serveWithPage({
     host: options.host,
     port: options.port ?? 0,
@@ -90,13 +77,12 @@ async function applyAll({ control }: ServedCluster, paths: readonly string[]): P
   }
 }
 
-async function serveRun(): Promise<void> {
-  if (options === 'help') return;
+async function serveRun(options: ServeFlags): Promise<void> {
   let lastPrintedMs = 0;
   const cluster = await serveCluster({
     ...options,
-    ...(options.plain === true || preset === 'conformance' ? {} : { equipped: true }),
-    onCrash: crash,
+    ...(options.plain === true || options.preset === 'conformance' ? {} : { equipped: true }),
+    onCrash: (error) => crash(options, error),
     onReplay: (momentMs) => {
       if (momentMs - lastPrintedMs < 600_000) return;
       lastPrintedMs = momentMs;
@@ -110,13 +96,31 @@ async function serveRun(): Promise<void> {
   console.log(`KUBECONFIG=${cluster.kubeconfig}`);
 }
 
-try {
-  if (options.pagePort !== undefined) await servePageOf(options.pagePort);
-  else await serveRun();
-} catch (error) {
-  const { code, message } = error as NodeJS.ErrnoException;
-  if (code === 'EADDRINUSE') fail(`port already taken: ${message}; choose another with --port or --http, or 0 for any`);
-  if (code === 'EACCES' || code === 'EADDRNOTAVAIL') fail(`cannot listen there: ${message}`);
-  if (options.stateFile !== undefined && message.startsWith(options.stateFile)) fail(message);
-  crash(error);
+async function runCommand(): Promise<void> {
+  const options = readOptions();
+  if (options === 'help') {
+    console.log(usage);
+    process.exit(0);
+  }
+  // Simulation errors go to `crash`. Any other exception belongs to one connection and ends only that.
+  process.on('uncaughtException', (error) => {
+    if (served === undefined) crash(options, error);
+    else console.error(`a connection failed, and the server goes on: ${error.stack ?? error.message}`);
+  });
+  process.on('SIGTERM', () => stop(0));
+  process.on('SIGINT', () => stop(0));
+
+  try {
+    if (options.pagePort !== undefined) await servePageOf(options, options.pagePort);
+    else await serveRun(options);
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    if (code === 'EADDRINUSE') fail(`port already taken: ${message}; choose another with --port or --http, or 0 for any`);
+    if (code === 'EACCES' || code === 'EADDRNOTAVAIL') fail(`cannot listen there: ${message}`);
+    if (options.stateFile !== undefined && message.startsWith(options.stateFile)) fail(message);
+    crash(options, error);
+  }
 }
+
+/** Resolves once the cluster is served. */
+export const started = isMainThread ? runCommand() : serveInThread(workerData);

@@ -5,4 +5,4 @@ import { pageFolder } from './page-folder.ts';
 const [command, ...args] = process.argv.slice(2);
 if (command === 'page') (await import('./serve-folder.ts')).serveFolder(pageFolder, args);
 else if (command === 'attach') await (await import('./attach.ts')).attach(pageFolder, args);
-else await import('./serve.ts');
+else await import('./load-cluster.ts');
