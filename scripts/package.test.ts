@@ -1,11 +1,11 @@
 // The package as its users get it: packed, installed from the tarball into an empty folder, and used from there.
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { CoreV1Api, KubeConfig, makeInformer } from '@kubernetes/client-node';
+import { CoreV1Api, KubeConfig, KubernetesObjectApi, makeInformer } from '@kubernetes/client-node';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type * as Library from '../src/session/bridge/library/index.ts';
 import { decodeLink } from '../src/session/link.ts';
@@ -60,6 +60,23 @@ describe('the library', () => {
     await expect(same.heal()).rejects.toThrow('has been stopped');
   });
 
+  const metallb = '../shared/manifests/metallb.yaml';
+  it.skipIf(!existsSync(metallb))("installs MetalLB's manifest and serves its custom resources (skipped without ../shared)", async () => {
+    await cluster.apply(readFileSync(metallb, 'utf8'));
+    await cluster.run('kubectl -n metallb-system rollout status daemonset speaker');
+    const config = new KubeConfig();
+    config.loadFromFile(cluster.kubeconfig);
+    const objects = KubernetesObjectApi.makeApiClient(config);
+    const create = (kind: string, spec: object) =>
+      objects.create({ apiVersion: 'metallb.io/v1beta1', kind, metadata: { name: 'lan', namespace: 'metallb-system' }, spec });
+    await expect(create('IPAddressPool', {})).rejects.toThrow('spec.addresses: Required value');
+    await expect(create('IPAddressPool', { addresses: ['nonsense'] })).rejects.toThrow('denied the request');
+    expect((await create('IPAddressPool', { addresses: ['192.168.1.240/30'] })).spec).toMatchObject({ autoAssign: true });
+    await create('L2Advertisement', {});
+    await cluster.run('kubectl run front --image=nginx && kubectl expose pod front --port=80 --type=LoadBalancer && sleep 30');
+    expect((await cluster.run('curl -s 192.168.1.240')).stdout).toContain('Welcome to nginx');
+  });
+
   it('explains wrong calls and keeps working', async () => {
     await expect(start({ preset: 'huge' })).rejects.toThrow('no preset "huge"');
     await expect(cluster.advance('5 minutes')).rejects.toThrow('expected a duration');
@@ -74,9 +91,10 @@ describe('the library', () => {
 
 describe('the command', () => {
   let url = '';
+  let kubeconfig = '';
   beforeAll(async () => {
     const server = spawn(bin, ['--http', '--apply', 'web.yaml'], { cwd });
-    const kubeconfig = String(await once(server.stdout, 'data'))
+    kubeconfig = String(await once(server.stdout, 'data'))
       .replace('KUBECONFIG=', '')
       .trim();
     const config = new KubeConfig();
@@ -102,6 +120,21 @@ describe('the command', () => {
     [400, 'snapshot', {}],
   ])('answers %i to %s %j', async (status, operation, init) => {
     expect((await fetch(`${url}/terrarium/v1/${operation}`, { method: 'POST', ...init })).status).toBe(status);
+  });
+
+  it.skipIf(spawnSync('openssl', ['version']).status !== 0)('has certificates that strict clients accept (skipped without openssl)', () => {
+    const config = new KubeConfig();
+    config.loadFromFile(kubeconfig);
+    const { server = '', caData = '' } = config.getCurrentCluster() ?? {};
+    writeFileSync(join(cwd, 'ca.pem'), caData, 'base64');
+    expect(exec('sh', '-c', `openssl s_client -x509_strict -CAfile ca.pem -connect ${new URL(server).host} 2>&1`)).toContain(
+      'Verification: OK',
+    );
+  });
+
+  const python = ['python3', '/usr/bin/python3'].find((path) => spawnSync(path, ['-c', 'import kubernetes']).status === 0);
+  it.skipIf(python === undefined)('serves the official Python client (skipped without it)', () => {
+    expect(exec('env', `KUBECONFIG=${kubeconfig}`, python ?? '', 'python_client.py')).toContain('was collected');
   });
 
   for (const [probe, example] of [
