@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { Lesson } from '../../../lesson/lesson.ts';
+import { Button } from '../../design/Button.tsx';
 import { DialogFrame } from '../../design/DialogFrame.tsx';
 import { DialogTabs } from '../../design/DialogTabs.tsx';
 import { Choice, Field, Fields } from '../../design/Field.tsx';
@@ -10,6 +11,7 @@ import { address, hideable, pageUrl } from '../../store/address.ts';
 import { offlineStore } from '../../store/offline.ts';
 import { useSettings } from '../../store/settings.ts';
 import { viewStore } from '../../store/view-store.ts';
+import { download } from '../download.ts';
 import { loadLibrary, useLesson } from '../lesson/lesson-store.ts';
 import { lessonIds } from '../lesson/library.ts';
 import { Copyable } from '../share/Copyable.tsx';
@@ -107,22 +109,25 @@ function HandIn() {
   const { done, left } = useLesson((state) => state.progress);
   const [name, setName] = useState('');
   const started = Object.fromEntries(Object.entries(left).map(([id, { place }]) => [id, place.step + 1]));
+  const link = pageUrl + encodeReport({ name, done: [...done], started });
   return (
     <>
       <Field label={t('class.name')}>
         <input value={name} maxLength={80} onChange={({ target }) => setName(target.value)} />
       </Field>
       {name.trim() !== '' && (
-        <Copyable
-          id="report"
-          name={t('share.link')}
-          about={t('class.handInAbout')}
-          text={pageUrl + encodeReport({ name, done: [...done], started })}
-        />
+        <>
+          <Copyable id="report" name={t('share.link')} about={t('class.handInAbout')} text={link} />
+          <Fields>
+            <Button onClick={() => download(new File([`${link}\n`], `terrarium-${name.trim()}.txt`))}>{t('class.save')}</Button>
+          </Fields>
+        </>
       )}
     </>
   );
 }
+
+const maxFileBytes = 4 * 1024 * 1024;
 
 function Collect({ lessons }: { readonly lessons: readonly Lesson[] }) {
   const { t } = useTranslation('panels');
@@ -130,10 +135,19 @@ function Collect({ lessons }: { readonly lessons: readonly Lesson[] }) {
   const [text, setText] = useState(location.hash.startsWith('#report=') ? `${location.href}\n` : '');
   const { reports, damaged } = findReports(text);
   const columns = lessons.filter(({ id }) => reports.some(({ done, started }) => done.includes(id) || id in started));
+  const addFiles = async (files: readonly File[]): Promise<void> => {
+    const texts = await Promise.all(files.map((file) => file.slice(0, maxFileBytes).text()));
+    // A file without a report counts as a damaged one.
+    const links = texts.flatMap((each) => each.match(/#report=[\w-]*/g) ?? '#report=');
+    setText((before) => [before, ...links].join('\n'));
+  };
   return (
     <>
       <Field label={t('class.paste')}>
         <textarea rows={3} value={text} onChange={({ target }) => setText(target.value)} />
+      </Field>
+      <Field label={t('class.open')}>
+        <input type="file" multiple onChange={({ target }) => void addFiles([...(target.files ?? [])])} />
       </Field>
       {damaged > 0 && <p role="status">{t('class.damaged', { links: damaged })}</p>}
       {reports.length > 0 && (
