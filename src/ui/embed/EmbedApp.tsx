@@ -43,7 +43,7 @@ export function EmbedApp({ options, page }: { readonly options: EmbedOptions; re
   return (
     <div className={css.embed} data-embed-phase={phase}>
       <header className={css.head}>
-        <h1>{title === undefined ? t('embed.poster') : say(title)}</h1>
+        <h1>{options.heading ?? (title === undefined ? t('embed.poster') : say(title))}</h1>
         <a href={wholePage()} target="_blank" rel="noopener" aria-label={t('embed.open')} title={t('embed.open')}>
           Terrarium <ExternalLink size={14} aria-hidden="true" />
         </a>
@@ -117,6 +117,6 @@ function Foot({ controls }: Pick<EmbedOptions, 'controls'>) {
 /** The address of the same scene outside the frame. */
 function wholePage(): string {
   const url = new URL(location.href);
-  for (const name of ['embed', 'controls', 'start', 'autoplay']) url.searchParams.delete(name);
+  for (const name of ['embed', 'controls', 'start', 'autoplay', 'heading']) url.searchParams.delete(name);
   return url.href;
 }

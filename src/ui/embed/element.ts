@@ -5,7 +5,7 @@ import type { SceneCommand, SceneEvent } from './messages.ts';
 const scriptUrl =
   (document.currentScript as HTMLScriptElement | null)?.src ?? /https?:\/\/\S+?\.js\b(?![./])/.exec(new Error().stack ?? '')?.[0];
 const pageUrl = new URL('./', scriptUrl);
-const parameters = ['story', 'lesson', 'command', 'step', 'preset', 'seed', 'nodes', 'theme', 'controls', 'start', 'autoplay'];
+const parameters = ['story', 'lesson', 'command', 'step', 'preset', 'seed', 'nodes', 'theme', 'controls', 'start', 'autoplay', 'heading'];
 
 const styles = new CSSStyleSheet();
 styles.replaceSync(`
@@ -66,6 +66,10 @@ export class TerrariumScene extends HTMLElement {
   /** Shows a step of the story, counted from 1. */
   goto(step: number): void {
     this.#send({ command: 'goto', step });
+  }
+  /** Pauses at a past moment, in simulated milliseconds. */
+  seek(atMs: number): void {
+    this.#send({ command: 'seek', atMs });
   }
   /** Runs a shell line on the simulated laptop and opens its story. */
   run(line: string): void {

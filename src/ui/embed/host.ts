@@ -6,7 +6,7 @@ import { goToStep, settledStory } from '../store/go-to-step.ts';
 import { runStore } from '../store/run-store.ts';
 import { settingsStore } from '../store/settings.ts';
 import { storyStore } from '../store/story-store.ts';
-import { nextStep, previousStep } from '../store/telling.ts';
+import { nextStep, pauseAt, previousStep } from '../store/telling.ts';
 import { embedStore, isPlaying, restartScene, setPlaying, startScene } from './embed-store.ts';
 import { parseCommand, type SceneCommand, type SceneEvent } from './messages.ts';
 
@@ -54,6 +54,8 @@ async function execute(message: SceneCommand): Promise<void> {
       return previousStep();
     case 'goto':
       return goToStep(message.step);
+    case 'seek':
+      return pauseAt(message.atMs);
     case 'restart':
       return restartScene();
     case 'run':

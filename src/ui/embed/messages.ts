@@ -4,6 +4,7 @@ import * as v from 'valibot';
 const commandSchema = v.variant('command', [
   v.object({ command: v.picklist(['play', 'pause', 'next', 'back', 'restart', 'state']) }),
   v.object({ command: v.literal('goto'), step: v.pipe(v.number(), v.safeInteger(), v.minValue(1)) }),
+  v.object({ command: v.literal('seek'), atMs: v.pipe(v.number(), v.finite(), v.minValue(0)) }),
   v.object({ command: v.literal('run'), line: v.pipe(v.string(), v.nonEmpty(), v.maxLength(10_000)) }),
 ]);
 

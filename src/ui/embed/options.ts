@@ -8,6 +8,8 @@ export interface EmbedOptions {
   readonly start: 'view' | 'tap' | 'now';
   /** The story advances without Next. */
   readonly autoplay: boolean;
+  /** Replaces the story's title. */
+  readonly heading: string | undefined;
 }
 
 function parseEmbed(search: string): EmbedOptions | undefined {
@@ -18,6 +20,7 @@ function parseEmbed(search: string): EmbedOptions | undefined {
   return {
     controls: controlNames.filter((name) => controls.includes(name)),
     start: start === 'tap' || start === 'now' ? start : 'view',
+    heading: new URLSearchParams(search).get('heading')?.slice(0, 100),
     autoplay: !['0', 'false'].includes(query.get('autoplay') ?? '0'),
   };
 }

@@ -13,6 +13,12 @@ export function leaveStory(): void {
   storyStore.setState({ playsOn: false });
   session.control({ control: 'tell', root: undefined });
 }
+/** Leaves any story and stands still at a moment of the run. */
+export function pauseAt(toMs: number): void {
+  if (storyStore.getState().told !== undefined) leaveStory();
+  session.control({ control: 'pause' });
+  session.control({ control: 'seek', toMs });
+}
 export function nextStep(): void {
   session.control({ control: 'next-step' });
 }

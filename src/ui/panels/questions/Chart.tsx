@@ -8,9 +8,11 @@ interface ChartProps {
   readonly toMs: number;
   /** Marked by a vertical line. */
   readonly markMs: number | undefined;
+  /** The moment that the pictures show. */
+  readonly shownMs?: number;
 }
 
-export function Chart({ lines, fromMs, toMs, markMs }: ChartProps) {
+export function Chart({ lines, fromMs, toMs, markMs, shownMs }: ChartProps) {
   const shown = lines.map((line) => [[fromMs, valueAt(line, fromMs)] as const, ...line.points.filter(([ms]) => ms > fromMs)]);
   const top = Math.max(1, ...shown.flat().map(([, value]) => value));
   const x = (ms: number) => (100 * (ms - fromMs)) / Math.max(1, toMs - fromMs);
@@ -20,6 +22,7 @@ export function Chart({ lines, fromMs, toMs, markMs }: ChartProps) {
       <small>{top}</small>
       <svg viewBox={`0 0 100 ${top}`} preserveAspectRatio="none">
         {markMs !== undefined && <path d={`M${x(markMs)} 0V${top}`} data-mark />}
+        {shownMs !== undefined && <path d={`M${x(shownMs)} 0V${top}`} data-shown />}
         {shown.map((points, at) => (
           <path key={at} d={`${pathOf(points)}H100`} data-changed={at > 0} />
         ))}

@@ -1,4 +1,4 @@
-// Two runs on one time axis: every count that differs, in the order in which the differences appear.
+// Two runs on one time axis: their pictures, and every count that differs, in the order in which the differences appear.
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { diffSeries, valueAt, type Difference } from '../../../scene/series.ts';
@@ -8,6 +8,7 @@ import { clock } from '../../i18n/format.ts';
 import { pageUrl } from '../../store/address.ts';
 import { Chart } from './Chart.tsx';
 import { replayAside } from './replay-aside.ts';
+import { RunPicture } from './RunPicture.tsx';
 import css from './questions.module.css';
 
 export interface Experiment {
@@ -21,6 +22,7 @@ export interface Experiment {
 export function Comparison({ experiment }: { readonly experiment: Experiment }) {
   const { t } = useTranslation('panels');
   const [result, setResult] = useState<Error | { readonly differences: readonly Difference[]; readonly skipped: number }>();
+  const [shownMs, setShownMs] = useState(experiment.toMs);
   useEffect(() => {
     const abort = new AbortController();
     const replay = (run: Run) => replayAside(run, experiment.toMs, abort.signal);
@@ -50,14 +52,29 @@ export function Comparison({ experiment }: { readonly experiment: Experiment }) 
           {t('ask.open')}
         </a>
       </p>
-      {first !== undefined && (
+      <div className={css.pair}>
+        <RunPicture heading={t('ask.actual')} run={experiment.actual} endMs={toMs} atMs={shownMs} />
+        <RunPicture heading={t('ask.changed')} run={experiment.changed} endMs={toMs} atMs={shownMs} />
+      </div>
+      <div className={css.slider}>
+        <input
+          type="range"
+          aria-label={t('ask.moment')}
+          aria-valuetext={clock(shownMs)}
+          min={Math.floor(fromMs)}
+          max={Math.ceil(toMs)}
+          step={1000}
+          value={shownMs}
+          onChange={({ target }) => setShownMs(target.valueAsNumber)}
+        />
         <div className={css.axis}>
           <time>{clock(fromMs).slice(0, -4)}</time>
           <span>{t('ask.actual')}</span>
+          <b>{clock(shownMs).slice(0, -4)}</b>
           <span data-changed>{t('ask.changed')}</span>
           <time>{clock(toMs).slice(0, -4)}</time>
         </div>
-      )}
+      </div>
       {result.differences.map(({ atMs, actual, changed }) => (
         <section key={actual.id} data-difference={actual.id}>
           <b>{t(`ask.measure.${actual.measure}`, { subject: actual.subject })}</b>{' '}
@@ -68,7 +85,7 @@ export function Comparison({ experiment }: { readonly experiment: Experiment }) 
               changed: valueAt(changed, toMs),
             })}
           </small>
-          <Chart lines={[actual, changed]} fromMs={fromMs} toMs={toMs} markMs={atMs} />
+          <Chart lines={[actual, changed]} fromMs={fromMs} toMs={toMs} markMs={atMs} shownMs={shownMs} />
         </section>
       ))}
     </>

@@ -1,11 +1,12 @@
 // Saves the shared moment as a PNG or SVG, or its whole story as an animated SVG or GIF.
-import { useEffect, useRef, useState } from 'react';
+import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../design/Button.tsx';
 import { Choice, Fields } from '../../design/Field.tsx';
-import type { SceneEvent } from '../../embed/messages.ts';
+import { useStarted } from '../../embed/use-started.ts';
 import { pageUrl } from '../../store/address.ts';
 import { settingsStore, type Theme } from '../../store/settings.ts';
+import { download } from '../download.ts';
 import { encodePicture, type Format } from './picture/encode.ts';
 import type { Film } from './picture/film.ts';
 import { recordMoment, recordStory } from './picture/record.ts';
@@ -44,25 +45,12 @@ export function PictureTab(props: PictureProps) {
 const formats: readonly Format[] = ['png', 'svg', 'animated', 'gif'];
 const moves = (format: Format): boolean => format === 'animated' || format === 'gif';
 
-function download(file: File): void {
-  const href = URL.createObjectURL(file);
-  Object.assign(document.createElement('a'), { href, download: file.name }).click();
-  setTimeout(() => URL.revokeObjectURL(href), 60_000);
-}
-
 function Recorder({ packed, step, theme, width }: PictureProps & { readonly theme: Theme; readonly width: number }) {
   const { t } = useTranslation('panels');
   const frame = useRef<HTMLIFrameElement>(null);
   const story = useRef<Film>(undefined);
-  const [isStarted, setStarted] = useState(false);
+  const isStarted = useStarted(frame);
   const [status, setStatus] = useState({ isBusy: false, text: '' });
-  useEffect(() => {
-    const receive = ({ source, data }: MessageEvent<SceneEvent>): void => {
-      if (source === frame.current?.contentWindow && data.event === 'state') setStarted(data.started);
-    };
-    addEventListener('message', receive);
-    return () => removeEventListener('message', receive);
-  }, []);
 
   const save = async (format: Format): Promise<void> => {
     if (frame.current === null) return;

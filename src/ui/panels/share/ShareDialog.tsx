@@ -62,13 +62,24 @@ function Ways({ packed, momentMs, step }: Shared) {
   const { t } = useTranslation('panels');
   const src = `${pageUrl}?embed=v1#run=${packed}`;
   const iframe = `<iframe src="${src}" title="Terrarium" width="100%" height="660" loading="lazy" style="border:0"></iframe>`;
+  const element = `<script src="${pageUrl}embed.js" defer></script><terrarium-scene moment="${packed}"></terrarium-scene>`;
+  const preview = <Preview src={src} width={700} height={660} />;
   const link = (
-    <Copyable id="link" name={t('share.link')} about={t('share.linkAbout', { time: clock(momentMs) })} text={`${pageUrl}#run=${packed}`} />
+    <>
+      {preview}
+      <Copyable
+        id="link"
+        name={t('share.link')}
+        about={t('share.linkAbout', { time: clock(momentMs) })}
+        text={`${pageUrl}#run=${packed}`}
+      />
+    </>
   );
   const embed = (
     <>
-      <Preview src={src} width={700} height={660} />
-      <Copyable id="embed" name="HTML" about={t('share.embedAbout')} text={iframe} />
+      {preview}
+      <Copyable id="embed" name="iframe" about={t('share.embedAbout')} text={iframe} />
+      <Copyable id="element" name={t('share.element')} about={t('share.elementAbout')} text={element} />
     </>
   );
   return (
