@@ -49,8 +49,8 @@ test('draws one page of 1,000 nodes and 30,000 pods', () => {
   expect([...scene.values()].filter(({ table }) => table === 'pod')).toHaveLength(12 * 30);
 });
 
-test('the Lease decides which scheduler leads', () => {
-  const { session, scene, put } = attach();
+test('the Lease decides which scheduler leads, until it expires', () => {
+  const { session, scene, put, told } = attach();
   for (const name of ['cp1', 'cp10']) {
     put('Node', `${name}.internal`, {}, { labels: { 'node-role.kubernetes.io/control-plane': '' } });
     put(
@@ -60,12 +60,15 @@ test('the Lease decides which scheduler leads', () => {
       { namespace: 'kube-system', labels: { component: 'kube-scheduler' } },
     );
   }
-  put('Lease', 'kube-scheduler', { spec: { holderIdentity: 'cp10_3f2a' } }, { namespace: 'kube-system' });
+  put('Lease', 'kube-scheduler', { spec: { holderIdentity: 'cp10_3f2a', leaseDurationSeconds: 15 } }, { namespace: 'kube-system' });
   session.tick();
   expect([...scene.values()].filter(({ table }) => table === 'process')).toMatchObject([
     { name: 'cp1', standby: true },
     { name: 'cp10', lease: 'kube-system/kube-scheduler' },
   ]);
+put('Lease', 'another');
+told(16_000);
+expect(scene.get('process:cp10.internal/cp10')).toMatchObject({ lease: '' });
 });
 
 test('a story has the same steps whichever watch is ahead', () => {

@@ -1,6 +1,7 @@
 // Everything that the page knows of a real cluster. Pods and events are kept in a short form, because there may be tens of thousands.
 import type { DaemonSetStatus, DeploymentSpec, DeploymentStatus, StatefulSetSpec } from '../api/generated/apps-v1.ts';
 import type { Event, Node, Pod } from '../api/generated/core-v1.ts';
+import type { LeaseSpec } from '../api/generated/coordination-v1.ts';
 import { objectRecord } from '../scene/folds/objects.ts';
 import { podRecord, requestsOf, type Requests } from '../scene/folds/pods.ts';
 import type { Stored } from '../scene/folds/stored-object.ts';
@@ -13,12 +14,14 @@ export const watchedKinds: readonly Kind[] = ['Node', 'Pod', 'Lease', ...workloa
 
 /** The fields that are read of any watched object. */
 export interface Workload extends ApiObject {
-  readonly spec?: Partial<DeploymentSpec & StatefulSetSpec>;
+  readonly spec?: Partial<DeploymentSpec & StatefulSetSpec & LeaseSpec>;
   readonly status?: Partial<DeploymentStatus & DaemonSetStatus>;
 }
 export interface CachedObject {
   readonly record: ObjectRecord;
   readonly object: Workload;
+  /** The page's time when it received this version. */
+  readonly seenMs: number;
 }
 export interface CachedPod {
   readonly record: PodRecord;
@@ -126,7 +129,7 @@ export class ClusterCache {
     }
     const before = this.objects.items.get(uid);
     const record = objectRecord(`object:${uid}`, { resource: resources[kind][1], namespace, name }, object as Stored, 0);
-    this.objects.put(uid, { record, object });
+    this.objects.put(uid, { record, object, seenMs: this.nowMs() });
     if (isWatched) this.onWatched?.(object, before?.object);
   }
 }

@@ -46,10 +46,11 @@ export function summarizeWorkers(cache: ClusterCache): readonly WorkerSummary[] 
 
 /** The machine that holds a program's Lease, if the holder (`<host name>_<uuid>`) names one. */
 function leaderOf(cache: ClusterCache, program: string, machines: readonly string[]): string | undefined {
-  const holder = cache.objects.group('Lease').find(({ record }) => record.namespace === 'kube-system' && record.name === program)
-    ?.record.summary;
-  if (!holder) return undefined;
-  const [host = ''] = holder.toLowerCase().split('_');
+  const lease = cache.objects.group('Lease').find(({ record }) => record.namespace === 'kube-system' && record.name === program);
+  const { holderIdentity, leaseDurationSeconds = 0 } = lease?.object.spec ?? {};
+  // Like client-go, measure expiry on the local clock: the holder's clock may differ.
+  if (!lease || !holderIdentity || cache.nowMs() - lease.seenMs > leaseDurationSeconds * 1000) return undefined;
+  const [host = ''] = holderIdentity.toLowerCase().split('_');
   return machines.find(
     (name) => name === hiddenControlPlane || name === host || name.startsWith(`${host}.`) || host.startsWith(`${name}.`),
   );

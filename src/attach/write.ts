@@ -3,17 +3,17 @@ import { structuredPatch } from 'diff';
 import { printYaml } from '../api/yaml/print-yaml.ts';
 import { hasCode, request } from './api-client.ts';
 import { fieldManager, type Change, type Write } from './changes.ts';
-import { objectPath, type ApiObject } from './resources.ts';
+import { isNamespaced, objectPath, type ApiObject } from './resources.ts';
 
 export interface DryRun {
-  /** For each object, the lines of a unified diff from the live object to the dry run's result. */
+  /** For each object, the lines of a unified diff from the live object to the dry run's result. A deletion has none. */
   readonly diffs: readonly { readonly title: string; readonly lines: readonly string[] }[];
   /** Sends the writes in order and reports each success. Rejects at the first refusal; earlier writes stay. */
   commit(onWritten: (title: string) => void): Promise<void>;
 }
 
 const urlOf = (base: string, { target, verb }: Write) => base + objectPath(target) + (verb === 'scale' ? '/scale' : '');
-const titleOf = ({ target }: Write) => `${target.kind} ${target.name}`;
+const titleOf = ({ target: { kind, namespace, name } }: Write) => `${kind} ${isNamespaced(kind) ? `${namespace}/${name}` : name}`;
 
 function send(base: string, write: Write, isDryRun: boolean): Promise<string> {
   const query: Record<string, string> = isDryRun ? { dryRun: 'All' } : {};
@@ -35,7 +35,7 @@ function comparable(json: string): string {
   const object = JSON.parse(json) as ApiObject;
   return printYaml({
     ...object,
-    metadata: { ...object.metadata, managedFields: undefined, resourceVersion: undefined },
+    metadata: { ...object.metadata, managedFields: undefined, resourceVersion: undefined, generation: undefined },
     status: undefined,
   });
 }
@@ -46,7 +46,7 @@ export async function dryRun(base: string, { writes }: Change): Promise<DryRun> 
   for (const write of writes) {
     const before = await request(urlOf(base, write)).catch((error) => (hasCode(error, 404) ? '' : Promise.reject(error)));
     const after = await send(base, write, true);
-    const { hunks } = structuredPatch('', '', comparable(before), write.verb === 'delete' ? '' : comparable(after));
+    const hunks = write.verb === 'delete' ? [] : structuredPatch('', '', comparable(before), comparable(after)).hunks;
     diffs.push({ title: titleOf(write), lines: hunks.flatMap(({ lines }) => ['…', ...lines]).slice(1) });
   }
   return {

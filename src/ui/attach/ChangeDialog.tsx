@@ -87,7 +87,7 @@ function Review({ change, cancel }: { readonly change: Change; readonly cancel: 
         progress.result.diffs.map(({ title, lines }, index) => (
           <pre key={index} className={css.code} data-diff>
             <b>{title}</b>
-            {(lines.length === 0 ? [t('same')] : lines).map((line, at) => (
+            {(lines.length === 0 ? [t(change.writes[index]?.verb === 'delete' ? 'deleted' : 'same')] : lines).map((line, at) => (
               <span key={at} data-sign={line[0]}>
                 {line}
               </span>
@@ -97,7 +97,8 @@ function Review({ change, cancel }: { readonly change: Change; readonly cancel: 
       <Fields>
         {progress.state !== 'waiting' && <Button onClick={cancel}>{t('cancel')}</Button>}
         {progress.state === 'passed' && (
-          <Button kind="danger" onClick={() => void commit(progress.result)} data-commit>
+          // The second half of a double click on the previous button must not confirm.
+<Button kind="danger" onClick={({ detail }) => detail < 2 && void commit(progress.result)} data-commit>
             {t('commit', { cluster: settings.context })}
           </Button>
         )}
