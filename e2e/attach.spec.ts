@@ -108,7 +108,7 @@ test('the same page on 1,000 nodes @long', async ({ terrarium, page }) => {
   test.setTimeout(1_200_000);
   kubeconfig = await start('--preset', 'conformance', '--nodes', '1000');
   await page.goto(await attach());
-  await expect(page.locator('[data-node-map]')).toContainText('1000 Ready', { timeout: 120_000 });
+  await expect(page.locator('[data-node-map]')).toContainText('Ready: 1000', { timeout: 120_000 });
   await expect(page.locator('[data-connection]')).toHaveCount(0, { timeout: 120_000 });
   await page.getByTitle('node-777').click();
   await expect(terrarium.machine('node-777')).toBeVisible();

@@ -66,9 +66,9 @@ test('the Lease decides which scheduler leads, until it expires', () => {
     { name: 'cp1', standby: true },
     { name: 'cp10', lease: 'kube-system/kube-scheduler' },
   ]);
-put('Lease', 'another');
-told(16_000);
-expect(scene.get('process:cp10.internal/cp10')).toMatchObject({ lease: '' });
+  put('Lease', 'another');
+  told(16_000);
+  expect(scene.get('process:cp10.internal/cp10')).toMatchObject({ lease: '' });
 });
 
 test('a story has the same steps whichever watch is ahead', () => {

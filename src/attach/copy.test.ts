@@ -33,11 +33,10 @@ test('a namespace of a cloud cluster runs in the simulation, without its passwor
   const web = 'web Running ip-10-0-1-7.ec2.internal';
   expect(pods.sort()).toEqual(['db Running laptop-copy', 'report Completed laptop-copy', web, web]);
 
-  driver.command({
-    do: 'run',
-    machine: 'laptop',
-    line: 'sleep 30; kubectl top pod -n shop; kubectl run c -i --restart=Never --image=busybox -- wget -qO- web.shop',
-  });
+  // Load reaches the stand-ins through the Service, and the autoscaler reacts to it.
+  const replicas = () => driver.scene.get('object:apps/deployments/shop/web');
+  expect(replicas()).toMatchObject({ wantedPods: 2 });
+  driver.command({ do: 'traffic', name: 'load', target: 'web.shop', ratePerSecond: 50 });
   driver.pass(1200);
-  expect(driver.terminal.map(({ text }) => text).join('')).toMatch(/db-0 +\d+m.*a stand-in for/s);
+  expect(replicas()).toMatchObject({ wantedPods: 4 });
 });

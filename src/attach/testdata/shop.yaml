@@ -65,4 +65,8 @@
       spec: { restartPolicy: Never, containers: [{ name: report, image: report, args: [hunter2] }] }
 - kind: HorizontalPodAutoscaler
   metadata: { name: web, namespace: shop }
-  spec: { minReplicas: 2, maxReplicas: 4, scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: web } }
+  spec:
+    minReplicas: 2
+    maxReplicas: 4
+    scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: web }
+    metrics: [{ type: Resource, resource: { name: cpu, target: { type: AverageValue, averageValue: 2m } } }]

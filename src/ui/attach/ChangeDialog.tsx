@@ -98,7 +98,7 @@ function Review({ change, cancel }: { readonly change: Change; readonly cancel: 
         {progress.state !== 'waiting' && <Button onClick={cancel}>{t('cancel')}</Button>}
         {progress.state === 'passed' && (
           // The second half of a double click on the previous button must not confirm.
-<Button kind="danger" onClick={({ detail }) => detail < 2 && void commit(progress.result)} data-commit>
+          <Button kind="danger" onClick={({ detail }) => detail < 2 && void commit(progress.result)} data-commit>
             {t('commit', { cluster: settings.context })}
           </Button>
         )}

@@ -33,7 +33,7 @@ export function NodeMap() {
           return (
             ids.length > 0 && (
               <button key={state} type="button" className={css.legend} onClick={selectNext}>
-                <i data-state={state} /> {ids.length} {t(`map.${state}`)}
+                <i data-state={state} /> {t(`map.${state}`)}: {ids.length}
               </button>
             )
           );

@@ -78,5 +78,7 @@ export function Events({ events }: { readonly events: readonly CachedEvent[] }) 
       </small>
     </li>
   );
-  return <List title={t('events')} items={events.toSorted((a, b) => a.atMs - b.atMs).reverse()} row={row} />;
+  // Most reporters give whole seconds. Within a second, the order of arrival decides.
+  const sorted = events.toSorted((a, b) => Math.floor(a.atMs / 1000) - Math.floor(b.atMs / 1000));
+  return <List title={t('events')} items={sorted.reverse()} row={row} />;
 }

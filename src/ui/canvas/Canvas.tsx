@@ -253,7 +253,7 @@ function Picture({ quiet = false, clear = nothingCovered, scale = 1 }: CanvasPro
           proOptions={{ hideAttribution: quiet || layout.isPhone }}
         >
           <ViewportPortal>
-            <WireLayer />
+            {!isAttached && <WireLayer />}
             <DotLayer />
             <PodTiles />
             {layout.isPhone && <PhonePager turnTo={turnTo} />}
