@@ -19,19 +19,19 @@ test.beforeEach(() => {
 });
 test.afterEach(() => children.splice(0).forEach((child) => child.kill()));
 
-/** Starts `terrarium` and returns the kubeconfig or page address that it prints. */
-async function start(...args: string[]): Promise<string> {
-  const child = spawn('node', ['scripts/run.mjs', 'src/session/cli/terrarium.ts', ...args], { stdio: ['ignore', 'pipe', 'ignore'] });
+/** Starts a command of session/cli and returns the kubeconfig or page address that it prints. */
+async function start(entry: string, ...args: string[]): Promise<string> {
+  const child = spawn('node', ['scripts/run.mjs', `src/session/cli/${entry}.ts`, ...args], { stdio: ['ignore', 'pipe', 'ignore'] });
   children.push(child);
   for await (const line of createInterface(child.stdout)) return line.replace(/^\w+=/, '');
-  throw new Error(`terrarium ${args.join(' ')} has ended`);
+  throw new Error(`${entry} ${args.join(' ')} has ended`);
 }
-const attach = (...args: string[]) => start('attach', '--kubectl', program, '--kubeconfig', kubeconfig, ...args);
+const attach = (...args: string[]) => start('terrarium', 'attach', '--kubectl', program, '--kubeconfig', kubeconfig, ...args);
 const kubectl = async (line: string) => (await promisify(execFile)(program, ['--kubeconfig', kubeconfig, ...line.split(' ')])).stdout;
 
 test('a real cluster is followed, changed only on request, and copied', async ({ terrarium, page, request, context }) => {
   test.slow();
-  kubeconfig = await start('--speed', '5');
+  kubeconfig = await start('serve', '--speed', '5');
   const [readOnly, writable] = await Promise.all([attach(), attach('--write')]);
   const workload = page.getByRole('region', { name: 'Workloads' }).getByRole('button', { name: /^hello/ });
 
@@ -106,7 +106,7 @@ test('a real cluster is followed, changed only on request, and copied', async ({
 
 test('the same page on 1,000 nodes @long', async ({ terrarium, page }) => {
   test.setTimeout(1_200_000);
-  kubeconfig = await start('--preset', 'conformance', '--nodes', '1000');
+  kubeconfig = await start('serve', '--preset', 'conformance', '--nodes', '1000');
   await page.goto(await attach());
   await expect(page.locator('[data-node-map]')).toContainText('Ready: 1000', { timeout: 120_000 });
   await expect(page.locator('[data-connection]')).toHaveCount(0, { timeout: 120_000 });
