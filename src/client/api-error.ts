@@ -1,6 +1,8 @@
 // An error response from the API server, thrown with the server's Status.
 import type { Status } from '../api/meta/object.ts';
+import { NetworkError } from '../kernel/network/network-error.ts';
 import { PlainError } from '../kernel/plain-error.ts';
+import type { Task } from '../kernel/task.ts';
 
 export class ApiError extends PlainError {
   readonly status: Status;
@@ -35,3 +37,17 @@ export const isNamespaceTerminating = (error: unknown): boolean =>
   error instanceof ApiError &&
   error.code === 403 &&
   (error.status.details?.causes ?? []).some((cause) => cause.reason === 'NamespaceTerminating');
+
+/** Whether a request failed in an expected way: with an error response, or on the network. Any other error is a bug. */
+export const isRequestError = (error: unknown): error is ApiError | NetworkError =>
+  error instanceof ApiError || error instanceof NetworkError;
+
+/** Runs a request, and returns undefined if it fails in the expected way: `yield* ignoring(isNotFound, client.delete(...))`. */
+export function* ignoring<T>(isExpected: (error: unknown) => boolean, request: Task<T>): Task<T | undefined> {
+  try {
+    return yield* request;
+  } catch (error) {
+    if (isExpected(error)) return undefined;
+    throw error;
+  }
+}

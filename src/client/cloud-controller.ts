@@ -1,16 +1,16 @@
 // The frame of every controller that talks to both the API server and the cloud: credentials, leader election, retries.
 import type { ApiObject } from '../api/meta/object.ts';
 import type { Host, Program } from '../kernel/host.ts';
-import { NetworkError } from '../kernel/network/network-error.ts';
 import type { Task } from '../kernel/task.ts';
 import { CloudClient, CloudError } from '../wire/cloud.ts';
-import { ApiError } from './api-error.ts';
-import type { ApiClient, Informer, ResourceRef, WorkQueue } from './contract.ts';
-import { RetryError, startController } from './controller.ts';
+import { isRequestError } from './api-error.ts';
+import type { ApiClient, ResourceRef, WorkQueue } from './contract.ts';
+import { RetryError, startWorkers } from './controller.ts';
 import { parseFlags, type Flags } from './flags.ts';
-import { keyOf } from './informer.ts';
+import { keyOf, type RunningInformer } from './informer.ts';
 import { loadInClusterConfig, loadKubeconfig } from './kubeconfig.ts';
 import { electionFromFlags, runLeaderElection } from './leader-election.ts';
+import { mergePatch, refs, strategicPatch } from './resources.ts';
 import { createApiClient } from './rest-client.ts';
 import { createWorkQueue } from './work-queue.ts';
 import type { Node, Taint } from '../api/generated/core-v1.ts';
@@ -21,8 +21,6 @@ export interface CloudContext {
   readonly client: ApiClient;
   readonly cloud: CloudClient;
 }
-
-export const v1 = (resource: string, group = ''): ResourceRef => ({ group, version: 'v1', resource });
 
 /** Connects with `--kubeconfig`, or else with the pod's service account. `--server` overrides the address. */
 export function connect(host: Host, flags: Flags, userAgent: string): ApiClient {
@@ -63,30 +61,34 @@ export function* attempt(task: Task<unknown>): Task<string | undefined> {
     yield* task;
     return undefined;
   } catch (error) {
-    if (error instanceof ApiError || error instanceof NetworkError || error instanceof CloudError) return error.message;
+    if (isRequestError(error) || error instanceof CloudError) return error.message;
     throw error;
   }
 }
 
-/** Runs `work` for ever, with a pause after each round. Logs refusals. */
-export function* repeat(host: Host, pauseMs: number, work: () => Task<void>): Task<never> {
-  for (;;) {
-    const problem = yield* attempt(work());
-    if (problem !== undefined) host.output.error(`${problem}\n`);
-    yield* host.clock.sleep(pauseMs);
-  }
+/** Runs `task`, and logs a refusal instead of throwing it. */
+export function* logRefusal(host: Host, task: Task<void>): Task<void> {
+  const problem = yield* attempt(task);
+  if (problem !== undefined) host.output.error(`${problem}\n`);
 }
 
-/** Reconciles every object of `informer`, now and after each change. Retries after `retryMs`, doubling up to 5 minutes. */
+/** Reconciles every object of the one watched informer, now and after each change. Retries after `retryMs`, doubling up to 5 minutes. */
 export function reconcileEach<T extends ApiObject>(
   host: Host,
-  informer: Informer<T>,
-  options: { name: string; retryMs: number; reconcile(object: T): Task<void>; onFailure?(object: T, message: string): void },
+  options: {
+    name: string;
+    watches: readonly [RunningInformer<T>];
+    retryMs: number;
+    reconcile(object: T): Task<void>;
+    onFailure?(object: T, message: string): void;
+  },
 ): WorkQueue {
+  const [informer] = options.watches;
   const queue = createWorkQueue(host, options.name, { baseDelayMs: options.retryMs, maxDelayMs: 300_000 });
   for (const object of informer.list()) queue.add(keyOf(object));
   informer.onChange(({ object }) => queue.add(keyOf(object)));
-  startController(host, {
+  startWorkers(host, {
+    watches: options.watches,
     name: options.name,
     queue,
     workers: 4,
@@ -112,7 +114,7 @@ export function* setFinalizer(
 ): Task<void> {
   if ((metadata.finalizers ?? []).includes(finalizer) === isWanted) return;
   const patch = { metadata: { [isWanted ? 'finalizers' : '$deleteFromPrimitiveList/finalizers']: [finalizer] } };
-  yield* client.patch(ref, metadata.namespace ?? '', metadata.name, 'application/strategic-merge-patch+json', patch);
+  yield* client.patch(ref, metadata.namespace ?? '', metadata.name, strategicPatch, patch);
 }
 
 export const hasTaint = (node: Node, key: string): boolean => node.spec?.taints?.some((taint) => taint.key === key) === true;
@@ -123,5 +125,5 @@ export function* setTaint(client: ApiClient, node: Node, taint: Taint, isWanted:
   const others = (node.spec?.taints ?? []).filter(({ key }) => key !== taint.key);
   const { name, resourceVersion } = node.metadata;
   const patch = { metadata: { resourceVersion }, spec: { taints: isWanted ? [...others, taint] : others } };
-  yield* client.patch(v1('nodes'), '', name, 'application/merge-patch+json', patch);
+  yield* client.patch(refs.nodes, '', name, mergePatch, patch);
 }

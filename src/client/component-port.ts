@@ -1,13 +1,12 @@
 // A component's HTTPS port for health checks and metrics. It generates a certificate at startup, as the real components do without
 // --tls-cert-file. Only the health checks work without authentication.
 import type { Host } from '../kernel/host.ts';
-import { NetworkError } from '../kernel/network/network-error.ts';
 import type { Task } from '../kernel/task.ts';
 import type { HttpRequest, HttpResponse } from '../wire/http.ts';
 import { type Peer, serveHttp } from '../wire/http-server.ts';
 import { metricsAnswer, type Family } from '../wire/metrics.ts';
 import { issueCertificate } from '../wire/tls-handshake.ts';
-import { ApiError } from './api-error.ts';
+import { isRequestError } from './api-error.ts';
 import type { ApiClient } from './contract.ts';
 import { DelegatedAccess } from './delegated-access.ts';
 import type { Flags } from './flags.ts';
@@ -65,7 +64,7 @@ function* answerAuthorized(request: HttpRequest, peer: Peer, host: Host, pages: 
     const refusal = yield* access.refusal(user, { verb: request.method === 'HEAD' ? 'get' : request.method.toLowerCase(), path });
     if (refusal !== undefined) return failure(403, 'Forbidden', `forbidden: ${refusal}`, {});
   } catch (error) {
-    if (!(error instanceof ApiError || error instanceof NetworkError)) throw error;
+    if (!isRequestError(error)) throw error;
     return text(500, `Internal Server Error: ${JSON.stringify(path)}: ${error.message}\n`);
   }
   return path === '/metrics' ? metricsAnswer(pages.metrics()) : text(404, '404 page not found\n');

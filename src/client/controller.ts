@@ -1,47 +1,93 @@
-// The loop that all controllers share: workers take keys, reconcile them, and requeue them with backoff after an error.
+// The shape that all controllers share, `{ name, watches, reconcile }`, and the loops that run it.
 import { PlainError } from '../kernel/plain-error.ts';
-import { NetworkError } from '../kernel/network/network-error.ts';
 import type { Host } from '../kernel/host.ts';
-import type { Task, TaskHandle } from '../kernel/task.ts';
-import { ApiError } from './api-error.ts';
+import type { Task } from '../kernel/task.ts';
+import { isRequestError } from './api-error.ts';
 import type { WorkQueue } from './contract.ts';
+import { waitForSync, type RunningInformer } from './informer.ts';
 
-export interface ControllerOptions {
+/** A controller is driven by a queue of keys, by a timer, or by any change of the objects that it watches. */
+export type Controller = QueueController | PeriodicController | ChangeController;
+
+interface ControllerBase {
   readonly name: string;
+  /** `reconcile` is first called when these informers have synced. */
+  readonly watches: readonly RunningInformer[];
+}
+
+export interface QueueController extends ControllerBase {
   readonly queue: WorkQueue;
-  /** Keys handled at once; default 1. */
+  /** Keys reconciled at the same time. Default: 1. */
   readonly workers?: number;
-  readonly reconcile: (key: string) => Task<void>;
-  /** Called when a reconcile fails. Return false to drop the key instead of retrying. */
-  readonly onError?: (key: string, error: ApiError | NetworkError | RetryError) => boolean | void;
-  /** Tries before a key is dropped; default: for ever. */
+  /** Retries before a key is dropped. Default: no limit. */
   readonly maxRetries?: number;
+  /** An ApiError, NetworkError or RetryError requeues the key with backoff. Any other error crashes the process. */
+  readonly reconcile: (key: string) => Task<void>;
+  /** Called once, just before the workers start. */
+  readonly onStart?: () => void;
+  /** Called when a reconcile fails. Default: logs the error. */
+  readonly onError?: (key: string, error: Error) => void;
+}
+
+export interface PeriodicController extends ControllerBase {
+  /** The pause between two calls. */
+  readonly periodMs: number;
+  /** Must catch its own errors. */
+  readonly reconcile: () => Task<void>;
+}
+
+interface ChangeController extends ControllerBase {
+  /** Handles all objects at once, and must catch its own errors. It may return the milliseconds after which to try again. */
+  readonly reconcile: () => Task<number | void>;
 }
 
 /** Thrown by a reconcile that wants to be tried again later with a growing delay. */
 export class RetryError extends PlainError {}
 
-/** Starts the workers. They end when the queue is shut down. */
-export function startController(host: Host, options: ControllerOptions): readonly TaskHandle[] {
-  const handles: TaskHandle[] = [];
-  for (let i = 0; i < (options.workers ?? 1); i++) handles.push(host.tasks.spawn(`${options.name} worker`, work(host, options)));
-  return handles;
+/** Waits for the informers, then runs the controller. With a queue it returns once the workers have started; otherwise never. */
+export function* runController(host: Host, controller: Controller): Task<void> {
+  yield* waitForSync(...controller.watches);
+  if ('queue' in controller) startWorkers(host, controller);
+  else if ('periodMs' in controller) yield* runPeriodically(host, controller);
+  else yield* runOnChange(host, controller);
 }
 
-function* work(host: Host, options: ControllerOptions): Task<void> {
-  const { queue } = options;
+function* runPeriodically(host: Host, { periodMs, reconcile }: PeriodicController): Task<never> {
+  for (;;) {
+    yield* reconcile();
+    yield* host.clock.sleep(periodMs);
+  }
+}
+
+function* runOnChange(host: Host, { watches, reconcile }: ChangeController): Task<never> {
+  const changes = host.tasks.mailbox<true>();
+  for (const informer of watches) informer.onChange(() => changes.put(true));
+  for (;;) {
+    // One pass covers all changes so far.
+    while (changes.size > 0) changes.poll();
+    const retryMs = yield* reconcile();
+    yield* changes.take(retryMs ?? undefined);
+  }
+}
+
+/** Starts the workers without waiting for the informers. They end when the queue is shut down. */
+export function startWorkers(host: Host, controller: QueueController): void {
+  controller.onStart?.();
+  for (let i = 0; i < (controller.workers ?? 1); i++) host.tasks.spawn(`${controller.name} worker`, work(host, controller));
+}
+
+function* work(host: Host, { name, queue, reconcile, onError, maxRetries = Infinity }: QueueController): Task<void> {
   for (;;) {
     const key = yield* queue.take();
     if (key === undefined) return;
     try {
-      yield* options.reconcile(key);
+      yield* reconcile(key);
       queue.forget(key);
     } catch (error) {
-      if (!(error instanceof ApiError || error instanceof NetworkError || error instanceof RetryError)) throw error;
-      const keep = options.onError?.(key, error) !== false && queue.retries(key) < (options.maxRetries ?? Infinity);
-      if (options.onError === undefined)
-        host.output.error(`"Unhandled Error" controller="${options.name}" key="${key}" err="${error.message}"\n`);
-      if (keep) queue.addRateLimited(key);
+      if (!(isRequestError(error) || error instanceof RetryError)) throw error;
+      if (onError === undefined) host.output.error(`"Unhandled Error" controller="${name}" key="${key}" err="${error.message}"\n`);
+      else onError(key, error);
+      if (queue.retries(key) < maxRetries) queue.addRateLimited(key);
       else queue.forget(key);
     }
     queue.done(key);

@@ -2,13 +2,13 @@
 // certificate signed by the cluster CA, else from a TokenReview. The API server decides authorization; results are cached for 10 s.
 import type { TokenReview } from '../api/generated/authentication-v1.ts';
 import type { Host } from '../kernel/host.ts';
-import { NetworkError } from '../kernel/network/network-error.ts';
 import type { Task } from '../kernel/task.ts';
 import type { HttpRequest } from '../wire/http.ts';
 import type { Peer } from '../wire/http-server.ts';
 import { decodeCertificates, verifyPeer } from '../wire/tls-handshake.ts';
-import { ApiError } from './api-error.ts';
+import { isRequestError } from './api-error.ts';
 import type { ApiClient } from './contract.ts';
+import { refs } from './resources.ts';
 
 export interface User {
   readonly name: string;
@@ -40,7 +40,6 @@ export type Attributes =
 const rememberedMs = 10_000;
 const extraPrefix = 'x-remote-extra-';
 const listOf = (header: string | undefined): readonly string[] => (header ?? '').split(', ').filter((each) => each !== '');
-const configMap = { group: '', version: 'v1', resource: 'configmaps' };
 
 export class DelegatedAccess {
   private readonly host: Host;
@@ -57,7 +56,7 @@ export class DelegatedAccess {
   /** Loads the cluster's trusted CAs unless they are cached. Throws ApiError or NetworkError. */
   *learn(): Task<void> {
     if (this.learnedMs + rememberedMs > this.host.clock.nowMs()) return;
-    const found = yield* this.client.get(configMap, 'kube-system', 'extension-apiserver-authentication');
+    const found = yield* this.client.get(refs.configMaps, 'kube-system', 'extension-apiserver-authentication');
     this.learnedMs = this.host.clock.nowMs();
     this.data = (found as { readonly data?: Readonly<Record<string, string>> }).data ?? {};
   }
@@ -142,7 +141,7 @@ export class DelegatedAccess {
       };
       return { allowed: answer.status?.allowed === true, reason: answer.status?.reason ?? '' };
     } catch (error) {
-      if (error instanceof ApiError || error instanceof NetworkError) return { allowed: false, reason: error.message };
+      if (isRequestError(error)) return { allowed: false, reason: error.message };
       throw error;
     }
   }

@@ -7,6 +7,7 @@ import type { Host, Mailbox } from '../kernel/host.ts';
 import type { Task } from '../kernel/task.ts';
 import { ApiError, isNotFound } from './api-error.ts';
 import type { ApiClient, ResourceRef } from './contract.ts';
+import { strategicPatch } from './resources.ts';
 
 export interface EventRecorder {
   /** `object` needs apiVersion, kind and metadata (name, namespace, uid, resourceVersion). */
@@ -133,9 +134,7 @@ class Broadcaster {
     if (known !== undefined) {
       known.count++;
       const patch = { count: known.count, lastTimestamp, message };
-      const gone = yield* this.retrying(() =>
-        this.client.patch(coreEvents, known.namespace, known.name, 'application/strategic-merge-patch+json', patch),
-      );
+      const gone = yield* this.retrying(() => this.client.patch(coreEvents, known.namespace, known.name, strategicPatch, patch));
       if (!gone) return;
       this.known.delete(key);
     }
@@ -178,9 +177,7 @@ class Broadcaster {
       // Isomorphic events become a series; only the first repetition is written at once, later ones with the next refresh.
       if (known.count > 2 && recorded.wallMs - known.firstMs < seriesGapMs) return;
       const patch = { series: { count: known.count, lastObservedTime: formatMicroTime(recorded.wallMs) } };
-      const gone = yield* this.retrying(() =>
-        this.client.patch(newEvents, known.namespace, known.name, 'application/strategic-merge-patch+json', patch),
-      );
+      const gone = yield* this.retrying(() => this.client.patch(newEvents, known.namespace, known.name, strategicPatch, patch));
       if (!gone) return;
     }
     const namespace = object.metadata.namespace || 'default';

@@ -3,7 +3,7 @@ import type { ApiObject, Status } from '../api/meta/object.ts';
 import { NetworkError } from '../kernel/network/network-error.ts';
 import type { Host } from '../kernel/host.ts';
 import type { Task, TaskHandle, Waiter } from '../kernel/task.ts';
-import { ApiError, isExpired, isTooManyRequests } from './api-error.ts';
+import { ApiError, isExpired, isRequestError, isTooManyRequests } from './api-error.ts';
 import type { ApiClient, ApiStream, Informer, ResourceRef, WatchEvent } from './contract.ts';
 import { resourcePath } from './rest-client.ts';
 
@@ -222,7 +222,7 @@ class Reflector<T extends ApiObject> implements RunningInformer<T> {
   }
 
   private noteFailure(error: unknown): void {
-    if (!(error instanceof ApiError || error instanceof NetworkError)) throw error;
+    if (!isRequestError(error)) throw error;
     this.options.onError?.(error.message);
   }
 

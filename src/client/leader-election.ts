@@ -1,14 +1,14 @@
 // Leader election on a coordination Lease, as client-go does it: one holder is active, the others look every few seconds.
 import type { Lease } from '../api/generated/coordination-v1.ts';
 import { formatMicroTime } from '../api/meta/time.ts';
-import { NetworkError } from '../kernel/network/network-error.ts';
 import type { Host } from '../kernel/host.ts';
 import type { Task, TaskHandle } from '../kernel/task.ts';
-import { ApiError, isNotFound } from './api-error.ts';
-import type { ApiClient, ResourceRef } from './contract.ts';
+import { ApiError, isNotFound, isRequestError } from './api-error.ts';
+import type { ApiClient } from './contract.ts';
 import type { ClientEvent } from './events.ts';
 import type { EventRecorder } from './event-recorder.ts';
 import type { Flags } from './flags.ts';
+import { refs } from './resources.ts';
 import { randomUuid } from './uuid.ts';
 
 export interface LeaderElectionOptions {
@@ -35,8 +35,6 @@ export function electionFromFlags(host: Host, flags: Flags, program: string): Om
     retryPeriodMs: flags.durationMs('leader-elect-retry-period', 2000),
   };
 }
-
-const leases: ResourceRef = { group: 'coordination.k8s.io', version: 'v1', resource: 'leases' };
 
 /** Returns when the lease was lost (or `run` ended); the program then exits with code 1, as the real ones do. */
 export function* runLeaderElection(host: Host, client: ApiClient, options: LeaderElectionOptions): Task<'lost' | 'ended'> {
@@ -135,7 +133,7 @@ class Elector {
         try {
           this.observe(
             yield* this.client.update<Lease>(
-              leases,
+              refs.leases,
               namespace,
               { ...own, spec: { ...own.spec, leaseDurationSeconds: mine.leaseDurationSeconds, renewTime: now } },
               { timeoutMs: this.requestTimeoutMs(deadlineMs) },
@@ -149,12 +147,12 @@ class Elector {
       }
       let current: Lease;
       try {
-        current = yield* this.client.get<Lease>(leases, namespace, lease, { timeoutMs: this.requestTimeoutMs(deadlineMs) });
+        current = yield* this.client.get<Lease>(refs.leases, namespace, lease, { timeoutMs: this.requestTimeoutMs(deadlineMs) });
       } catch (error) {
         if (!isNotFound(error)) throw error;
         this.observe(
           yield* this.client.create<Lease>(
-            leases,
+            refs.leases,
             namespace,
             { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata: { name: lease, namespace }, spec: mine },
             { timeoutMs: this.requestTimeoutMs(deadlineMs) },
@@ -183,11 +181,11 @@ class Elector {
         leaseTransitions: transitions,
       };
       this.observe(
-        yield* this.client.update<Lease>(leases, namespace, { ...current, spec }, { timeoutMs: this.requestTimeoutMs(deadlineMs) }),
+        yield* this.client.update<Lease>(refs.leases, namespace, { ...current, spec }, { timeoutMs: this.requestTimeoutMs(deadlineMs) }),
       );
       return true;
     } catch (error) {
-      if (!(error instanceof ApiError || error instanceof NetworkError)) throw error;
+      if (!isRequestError(error)) throw error;
       this.log(`error retrieving or updating resource lock ${namespace}/${lease}`, error);
       return false;
     }

@@ -10,9 +10,9 @@ import { HttpClient } from '../wire/http-client.ts';
 import type { HttpRequest, HttpResponse } from '../wire/http.ts';
 import { decodeCertificates, decodePrivateKey, issueCertificate, publicKeyOf } from '../wire/tls-handshake.ts';
 import type { KeyPair } from '../wire/tls.ts';
-import { v1 } from './cloud-controller.ts';
 import type { ApiClient } from './contract.ts';
 import { type RunningInformer, startInformer } from './informer.ts';
+import { refs } from './resources.ts';
 
 /** 502: the pod refused or broke off. 503: no pod is ready. 504: the pod did not answer in time. */
 export type ProxyFailure = 502 | 503 | 504;
@@ -33,8 +33,8 @@ export class ServiceProxy {
   constructor(host: Host, client: ApiClient, { errorPage, onError }: ProxyOptions) {
     this.#host = host;
     this.#errorPage = errorPage;
-    this.services = startInformer<Service>(host, client, v1('services'), { onError });
-    this.slices = startInformer<EndpointSlice>(host, client, v1('endpointslices', 'discovery.k8s.io'), {
+    this.services = startInformer<Service>(host, client, refs.services, { onError });
+    this.slices = startInformer<EndpointSlice>(host, client, refs.endpointSlices, {
       onError,
       indexers: { service: ({ metadata }) => [`${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}`] },
     });

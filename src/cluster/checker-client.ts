@@ -2,11 +2,11 @@
 // checkers compare this history with the revisions that etcd committed.
 import { ApiError, isAlreadyExists, isApiError } from '../client/api-error.ts';
 import type { WatchEvent } from '../client/contract.ts';
+import { mergePatch, refs } from '../client/resources.ts';
 import { resourcePath } from '../client/rest-client.ts';
 import type { Host, Program } from '../kernel/host.ts';
 import type { Task } from '../kernel/task.ts';
 import {
-  configMaps,
   namespace,
   timeoutMs,
   type Register,
@@ -59,7 +59,6 @@ export type CheckerClientEvent =
       readonly revision: number;
       readonly name: string;
     };
-const deployments = { group: 'apps', version: 'v1', resource: 'deployments' };
 const fenceName = 'checker-fence';
 const fenceLimitMs = 180_000;
 
@@ -89,14 +88,7 @@ function* scale(host: Host, shared: Shared, name: string): Task<void> {
   while (host.clock.nowMs() < shared.options.untilMs) {
     yield* host.clock.sleep(2000 + host.random.below(15_000));
     try {
-      yield* api.patch(
-        deployments,
-        namespace,
-        name,
-        'application/merge-patch+json',
-        { spec: { replicas: 1 + host.random.below(6) } },
-        { timeoutMs },
-      );
+      yield* api.patch(refs.deployments, namespace, name, mergePatch, { spec: { replicas: 1 + host.random.below(6) } }, { timeoutMs });
       host.trace.emit<CheckerClientEvent>({ type: 'checker.operation', operation: 'scale', outcome: 'ok' });
     } catch (error) {
       if (!isExpected(error)) throw error;
@@ -125,12 +117,12 @@ function* watch(host: Host, shared: Shared, number: number): Task<void> {
   for (;;) {
     try {
       if (revision === 0) {
-        const list = yield* api.list(configMaps, namespace, { timeoutMs, ...(mayBeStale ? { query: { resourceVersion: '0' } } : {}) });
+        const list = yield* api.list(refs.configMaps, namespace, { timeoutMs, ...(mayBeStale ? { query: { resourceVersion: '0' } } : {}) });
         mayBeStale = false;
         revision = Number(list.metadata.resourceVersion);
         tell('listed', revision, '');
       }
-      const stream = yield* api.stream('GET', resourcePath(configMaps, namespace), {
+      const stream = yield* api.stream('GET', resourcePath(refs.configMaps, namespace), {
         query: {
           watch: 'true',
           allowWatchBookmarks: 'true',
@@ -165,8 +157,8 @@ function* drawFence(host: Host, shared: Shared): Task<void> {
     try {
       shared.fence = revisionOf(
         exists
-          ? yield* api.get(configMaps, namespace, fenceName, { timeoutMs })
-          : yield* api.create<Register>(configMaps, namespace, registerOf(fenceName, 'x'), { timeoutMs }),
+          ? yield* api.get(refs.configMaps, namespace, fenceName, { timeoutMs })
+          : yield* api.create<Register>(refs.configMaps, namespace, registerOf(fenceName, 'x'), { timeoutMs }),
       );
     } catch (error) {
       if (!isExpected(error)) throw error;
@@ -193,7 +185,7 @@ function* verifyAcknowledged(host: Host, shared: Shared): Task<number> {
   const api = connect(host, '');
   for (let attempt = 0; attempt < 300; attempt++) {
     try {
-      const list = yield* api.list(configMaps, namespace, { timeoutMs: 10_000 });
+      const list = yield* api.list(refs.configMaps, namespace, { timeoutMs: 10_000 });
       const storedNames = new Set(list.items.map((each) => each.metadata.name));
       const lost = [...shared.created].filter((name) => !storedNames.has(name));
       if (lost.length > 0) violate(host, `acknowledged and lost: ${lost.join(', ')}`);

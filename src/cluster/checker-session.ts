@@ -8,7 +8,6 @@ import type { Host } from '../kernel/host.ts';
 import { NetworkError } from '../kernel/network/network-error.ts';
 import type { CheckerClientOptions } from './checker-client.ts';
 
-export const configMaps = { group: '', version: 'v1', resource: 'configmaps' };
 export const namespace = 'default';
 export const timeoutMs = 8000;
 

@@ -2,12 +2,12 @@
 import { definedFields } from '../api/meta/defined-fields.ts';
 import { ApiError, isAlreadyExists, isApiError, isConflict, isNotFound } from '../client/api-error.ts';
 import type { ApiClient } from '../client/contract.ts';
+import { mergePatch, refs } from '../client/resources.ts';
 import type { Host } from '../kernel/host.ts';
 import { NetworkError } from '../kernel/network/network-error.ts';
 import type { Task } from '../kernel/task.ts';
 import type { CheckerClientEvent } from './checker-client.ts';
 import {
-  configMaps,
   namespace,
   timeoutMs,
   type Register,
@@ -91,7 +91,7 @@ export class Worker {
   private *createOne(): Task<void> {
     const name = `created-${this.number}-${++this.shared.lastOperation}`;
     try {
-      yield* this.api.create<Register>(configMaps, namespace, registerOf(name, 'x'), { timeoutMs });
+      yield* this.api.create<Register>(refs.configMaps, namespace, registerOf(name, 'x'), { timeoutMs });
       this.shared.created.add(name);
       this.count('create', { done: true });
     } catch (error) {
@@ -103,7 +103,7 @@ export class Worker {
   private *read(key: string): Task<void> {
     const id = this.call(key, { op: 'read' });
     try {
-      const object = yield* this.api.get<Register>(configMaps, namespace, `register-${key}`, { timeoutMs });
+      const object = yield* this.api.get<Register>(refs.configMaps, namespace, `register-${key}`, { timeoutMs });
       this.answer(id, key, 'read', { value: object.data?.['value'] ?? '' }, object);
     } catch (error) {
       if (!isExpected(error)) throw error;
@@ -115,7 +115,7 @@ export class Worker {
   private *list(): Task<void> {
     const ids = keys.map((key) => this.call(key, { op: 'read' }));
     try {
-      const { items, metadata } = yield* this.api.list<Register>(configMaps, namespace, { timeoutMs });
+      const { items, metadata } = yield* this.api.list<Register>(refs.configMaps, namespace, { timeoutMs });
       const atRevision = Number(metadata.resourceVersion);
       keys.forEach((key, n) => {
         const object = items.find((each) => each.metadata.name === `register-${key}`);
@@ -139,10 +139,10 @@ export class Worker {
     const id = this.call(key, { op: 'set', value });
     try {
       const object = yield* this.api.patch<Register>(
-        configMaps,
+        refs.configMaps,
         namespace,
         `register-${key}`,
-        'application/merge-patch+json',
+        mergePatch,
         { data: { value } },
         { timeoutMs },
       );
@@ -160,7 +160,7 @@ export class Worker {
     const id = this.call(key, { op: 'delete', expect: known.data?.['value'] ?? '' });
     try {
       yield* this.api.delete(
-        configMaps,
+        refs.configMaps,
         namespace,
         `register-${key}`,
         { kind: 'DeleteOptions', apiVersion: 'v1', preconditions: { resourceVersion: known.metadata.resourceVersion } },
@@ -184,8 +184,8 @@ export class Worker {
     try {
       const object =
         known === undefined
-          ? yield* this.api.create<Register>(configMaps, namespace, registerOf(name, value), { timeoutMs })
-          : yield* this.api.update<Register>(configMaps, namespace, { ...known, data: { value } }, { timeoutMs });
+          ? yield* this.api.create<Register>(refs.configMaps, namespace, registerOf(name, value), { timeoutMs })
+          : yield* this.api.update<Register>(refs.configMaps, namespace, { ...known, data: { value } }, { timeoutMs });
       this.answer(id, key, operation, { done: true }, object);
     } catch (error) {
       if (!isExpected(error)) throw error;

@@ -5,6 +5,7 @@ import { columns, declareKind, fill } from '../kind.ts';
 import { sameJson } from '../meta/equality.ts';
 import { formatLabelSelector } from '../meta/labels.ts';
 import { defaultTemplate } from '../core/pod-defaults.ts';
+import { templateGenerationAnnotation } from '../meta/well-known.ts';
 import { age, containerCells, formatLabels } from '../printing/cells.ts';
 import { checkNonNegative, invalid, required, type FieldErrors } from '../validation/field-error.ts';
 import { immutableField } from '../validation/metadata.ts';
@@ -48,14 +49,16 @@ function validateDaemonSet({ spec }: DaemonSet): readonly FieldError[] {
   return errors;
 }
 
-const templateGeneration = 'deprecated.daemonset.template.generation';
-
 /** Sets the template generation, a server-managed annotation since apps/v1. */
 function withTemplateGeneration(set: DaemonSet, generation: number): DaemonSet {
-  return { ...set, metadata: { ...set.metadata, annotations: { ...set.metadata.annotations, [templateGeneration]: String(generation) } } };
+  return {
+    ...set,
+    metadata: { ...set.metadata, annotations: { ...set.metadata.annotations, [templateGenerationAnnotation]: String(generation) } },
+  };
 }
 
-const templateGenerationOf = ({ metadata }: DaemonSet): number => Math.max(1, Number(metadata.annotations?.[templateGeneration]) || 1);
+const templateGenerationOf = ({ metadata }: DaemonSet): number =>
+  Math.max(1, Number(metadata.annotations?.[templateGenerationAnnotation]) || 1);
 
 export const daemonSetKind = declareKind<DaemonSet>({
   group: 'apps',

@@ -4,6 +4,7 @@ import type { Secret } from '../generated/core-v1.ts';
 import { columns, declareKind, fill } from '../kind.ts';
 import { decodeBase64, encodeBase64 } from '../meta/base64.ts';
 import { sameJson } from '../meta/equality.ts';
+import { serviceAccountNameAnnotation } from '../meta/well-known.ts';
 import { age } from '../printing/cells.ts';
 import { forbidden, invalid, required, tooLong, type FieldErrors } from '../validation/field-error.ts';
 import { checkConfigKeys, immutableField } from '../validation/metadata.ts';
@@ -19,8 +20,6 @@ function defaultSecret(secret: Secret): Secret {
   return { ...rest, data };
 }
 
-const serviceAccountName = 'kubernetes.io/service-account.name';
-
 function validateSecret(secret: Secret): readonly FieldError[] {
   const errors: FieldErrors = [];
   checkConfigKeys(errors, secret.data, 'data');
@@ -32,7 +31,8 @@ function validateSecret(secret: Secret): readonly FieldError[] {
   };
   switch (secret.type) {
     case 'kubernetes.io/service-account-token':
-      if (!secret.metadata.annotations?.[serviceAccountName]) errors.push(required(`metadata.annotations[${serviceAccountName}]`));
+      if (!secret.metadata.annotations?.[serviceAccountNameAnnotation])
+        errors.push(required(`metadata.annotations[${serviceAccountNameAnnotation}]`));
       break;
     case 'kubernetes.io/dockercfg':
     case 'kubernetes.io/dockerconfigjson': {

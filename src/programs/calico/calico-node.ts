@@ -1,5 +1,6 @@
 // calico-node runs on every node. It maintains routes to the other nodes' pod CIDRs and enforces network policies.
 import type { Node } from '../../api/generated/core-v1.ts';
+import { refs } from '../../client/resources.ts';
 import type { Host, PrivilegedHost, Program, Route } from '../../kernel/host.ts';
 import { parseFlags } from '../../client/flags.ts';
 import { loadInClusterConfig, loadKubeconfig } from '../../client/kubeconfig.ts';
@@ -19,12 +20,7 @@ export const calicoNode: Program = {
     host.usage.memoryBytes = 80 << 20;
     host.disk.write('/var/lib/calico/nodename', node);
     const router = host.env['POD_ROUTER'];
-    const nodes = startInformer<Node>(
-      host,
-      client,
-      { group: '', version: 'v1', resource: 'nodes' },
-      router === undefined ? {} : { fieldSelector: `metadata.name=${node}` },
-    );
+    const nodes = startInformer<Node>(host, client, refs.nodes, router === undefined ? {} : { fieldSelector: `metadata.name=${node}` });
     host.output.write(`[INFO][startup] Starting node ${node} with version v3.31.3\n`);
     let isReady = false;
     host.tasks.spawn(

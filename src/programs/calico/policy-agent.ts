@@ -4,6 +4,7 @@ import type { NetworkPolicy } from '../../api/generated/networking-v1.ts';
 import { definedFields } from '../../api/meta/defined-fields.ts';
 import type { ApiClient } from '../../client/contract.ts';
 import { keyOf, startInformer, waitForSync } from '../../client/informer.ts';
+import { refs } from '../../client/resources.ts';
 import type { PacketFilter, PrivilegedHost } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { CalicoEvent } from './events.ts';
@@ -24,8 +25,8 @@ export function* enforcePolicies(host: PrivilegedHost, client: ApiClient, node: 
     version: 'v1',
     resource: 'networkpolicies',
   });
-  const namespaces = startInformer(host, client, { group: '', version: 'v1', resource: 'namespaces' });
-  const pods = startInformer<Pod>(host, client, { group: '', version: 'v1', resource: 'pods' });
+  const namespaces = startInformer(host, client, refs.namespaces);
+  const pods = startInformer<Pod>(host, client, refs.pods);
   const changes = host.tasks.mailbox<unknown>();
   const noteChange = (): void => {
     if (changes.size === 0) changes.put(true);

@@ -1,9 +1,11 @@
 // The node controllers of kubernetes/cloud-provider: one initializes new Nodes, the other asks the cloud about Nodes that are not ready.
 import type { Node } from '../../api/generated/core-v1.ts';
 import { findCondition } from '../../api/meta/conditions.ts';
-import { hasTaint, reconcileEach, repeat, setTaint, v1, type CloudContext } from '../../client/cloud-controller.ts';
-import type { Informer } from '../../client/contract.ts';
+import { hasTaint, logRefusal, reconcileEach, setTaint, type CloudContext } from '../../client/cloud-controller.ts';
+import { runController } from '../../client/controller.ts';
 import { createEventRecorder } from '../../client/event-recorder.ts';
+import type { RunningInformer } from '../../client/informer.ts';
+import { mergePatch, refs } from '../../client/resources.ts';
 import type { Task } from '../../kernel/task.ts';
 import { CloudError } from '../../wire/cloud.ts';
 
@@ -11,17 +13,18 @@ const uninitialized = 'node.cloudprovider.kubernetes.io/uninitialized';
 const shutdown = { key: 'node.cloudprovider.kubernetes.io/shutdown', effect: 'NoSchedule' } as const;
 const monitorPeriodMs = 5000;
 
-export function startNodeController({ host, client, cloud }: CloudContext, nodes: Informer<Node>): void {
+export function startNodeController({ host, client, cloud }: CloudContext, nodes: RunningInformer<Node>): void {
   const recorder = createEventRecorder(host, client, { component: 'cloud-node-controller' });
-  reconcileEach(host, nodes, {
+  reconcileEach(host, {
     name: 'cloud-node',
+    watches: [nodes],
     retryMs: 100,
     *reconcile(node) {
       if (!hasTaint(node, uninitialized)) return;
       const { name, resourceVersion } = node.metadata;
       const instance = (yield* cloud.call('Describe', {})).instances.find((each) => each.name === name);
       if (instance === undefined) throw new CloudError(`failed to get instance metadata for node ${name}: instance not found`);
-      const synced = yield* client.patch(v1('nodes'), '', name, 'application/merge-patch+json', {
+      const synced = yield* client.patch(refs.nodes, '', name, mergePatch, {
         metadata: { resourceVersion, labels: instance.labels },
         spec: { providerID: instance.providerId, taints: node.spec?.taints?.filter(({ key }) => key !== uninitialized) },
       });
@@ -30,7 +33,7 @@ export function startNodeController({ host, client, cloud }: CloudContext, nodes
   });
 }
 
-export function startNodeLifecycleController({ host, client, cloud }: CloudContext, nodes: Informer<Node>): void {
+export function startNodeLifecycleController({ host, client, cloud }: CloudContext, nodes: RunningInformer<Node>): void {
   const recorder = createEventRecorder(host, client, { component: 'cloud-node-lifecycle-controller' });
   function* monitor(): Task<void> {
     for (const node of nodes.list()) {
@@ -44,8 +47,12 @@ export function startNodeLifecycleController({ host, client, cloud }: CloudConte
       if (instance !== undefined) continue;
       const message = `Deleting node ${name} because it does not exist in the cloud provider`;
       recorder.event({ ...node, apiVersion: 'v1', kind: 'Node' }, 'Normal', 'DeletingNode', message);
-      yield* client.delete(v1('nodes'), '', name);
+      yield* client.delete(refs.nodes, '', name);
     }
   }
-  host.tasks.spawn('cloud-node-lifecycle', repeat(host, monitorPeriodMs, monitor));
+  const name = 'cloud-node-lifecycle';
+  host.tasks.spawn(
+    name,
+    runController(host, { name, watches: [nodes], periodMs: monitorPeriodMs, reconcile: () => logRefusal(host, monitor()) }),
+  );
 }

@@ -1,16 +1,15 @@
 // The service controller of kubernetes/cloud-provider: one cloud load balancer for each Service of type LoadBalancer.
 import type { Node, Service } from '../../api/generated/core-v1.ts';
 import { sameJson } from '../../api/meta/equality.ts';
-import { hasTaint, reconcileEach, setFinalizer, v1, type CloudContext } from '../../client/cloud-controller.ts';
-import type { Informer } from '../../client/contract.ts';
+import { hasTaint, reconcileEach, setFinalizer, type CloudContext } from '../../client/cloud-controller.ts';
 import { createEventRecorder } from '../../client/event-recorder.ts';
-import { keyOf, startInformer } from '../../client/informer.ts';
+import { keyOf, startInformer, type RunningInformer } from '../../client/informer.ts';
+import { mergePatch, refs } from '../../client/resources.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { CloudRequest } from '../../wire/cloud.ts';
 
 type Wanted = CloudRequest<'EnsureLoadBalancer'>;
 
-const servicesRef = v1('services');
 const finalizer = 'service.kubernetes.io/load-balancer-cleanup';
 const kubeProxyHealthPort = 10_256;
 const internalAnnotations: Readonly<Record<string, string>> = {
@@ -47,11 +46,11 @@ function computeLoadBalancer(service: Service, nodes: readonly Node[], provider:
   };
 }
 
-export function startServiceController({ host, client, cloud, flags }: CloudContext, nodes: Informer<Node>): void {
+export function startServiceController({ host, client, cloud, flags }: CloudContext, nodes: RunningInformer<Node>): void {
   const recorder = createEventRecorder(host, client, { component: 'service-controller' });
   const record = (service: Service, reason: string, message: string, type: 'Normal' | 'Warning' = 'Normal'): void =>
     recorder.event({ ...service, apiVersion: 'v1', kind: 'Service' }, type, reason, message);
-  const services = startInformer<Service>(host, client, servicesRef);
+  const services = startInformer<Service>(host, client, refs.services);
   const ensured = new Map<string, Wanted>();
 
   function* ensure(service: Service): Task<void> {
@@ -62,18 +61,11 @@ export function startServiceController({ host, client, cloud, flags }: CloudCont
     if (!onlyHostsChanged) record(service, 'EnsuringLoadBalancer', 'Ensuring load balancer');
     if (wanted.instances.length === 0)
       record(service, 'UnAvailableLoadBalancer', 'There are no available nodes for LoadBalancer', 'Warning');
-    yield* setFinalizer(client, servicesRef, service, finalizer, true);
+    yield* setFinalizer(client, refs.services, service, finalizer, true);
     const made = (yield* cloud.call('EnsureLoadBalancer', wanted)).loadBalancers.filter(({ name }) => name === wanted.name);
     const ingress = made.map(({ hostname, address }) => (hostname === undefined ? { ip: address, ipMode: 'VIP' } : { hostname }));
     const { namespace = '', name } = service.metadata;
-    yield* client.patch(
-      servicesRef,
-      namespace,
-      name,
-      'application/merge-patch+json',
-      { status: { loadBalancer: { ingress } } },
-      { subresource: 'status' },
-    );
+    yield* client.patch(refs.services, namespace, name, mergePatch, { status: { loadBalancer: { ingress } } }, { subresource: 'status' });
     ensured.set(wanted.name, wanted);
     if (onlyHostsChanged) record(service, 'UpdatedLoadBalancer', 'Updated load balancer with new hosts');
     else record(service, 'EnsuredLoadBalancer', 'Ensured load balancer');
@@ -84,12 +76,13 @@ export function startServiceController({ host, client, cloud, flags }: CloudCont
     record(service, 'DeletingLoadBalancer', 'Deleting load balancer');
     ensured.delete(nameOf(service));
     yield* cloud.call('DeleteLoadBalancer', { name: nameOf(service) });
-    yield* setFinalizer(client, servicesRef, service, finalizer, false);
+    yield* setFinalizer(client, refs.services, service, finalizer, false);
     record(service, 'DeletedLoadBalancer', 'Deleted load balancer');
   }
 
-  const queue = reconcileEach(host, services, {
+  const queue = reconcileEach(host, {
     name: 'service',
+    watches: [services],
     retryMs: 5000,
     reconcile: (service) => (wantsLoadBalancer(service) ? ensure(service) : remove(service)),
     onFailure: (service, message) => record(service, 'SyncLoadBalancerFailed', `Error syncing load balancer: ${message}`, 'Warning'),

@@ -1,9 +1,10 @@
 // cloud-network: gives a machine the routes to all pods. With --cni-plugin it also installs the node's CNI configuration.
 // Like the providers' default networks, it does not enforce NetworkPolicies.
 import type { Node } from '../../api/generated/core-v1.ts';
-import { connect, v1 } from '../../client/cloud-controller.ts';
+import { connect } from '../../client/cloud-controller.ts';
 import { parseFlags } from '../../client/flags.ts';
 import { startInformer } from '../../client/informer.ts';
+import { refs } from '../../client/resources.ts';
 import type { PrivilegedHost, Program, Route } from '../../kernel/host.ts';
 import type { CniConfig } from '../../wire/cni.ts';
 
@@ -13,7 +14,7 @@ export const cloudNetwork: Program = {
     const { os } = host as PrivilegedHost;
     const flags = parseFlags(args);
     const terminate = host.signals.catchTerminate();
-    const nodes = startInformer<Node>(host, connect(host, flags, 'cloud-network'), v1('nodes'));
+    const nodes = startInformer<Node>(host, connect(host, flags, 'cloud-network'), refs.nodes);
     const routeTo = ({ spec, status }: Node): Route[] => {
       const via = status?.addresses?.find(({ type }) => type === 'InternalIP')?.address;
       if (spec?.podCIDR === undefined || via === undefined || os.addresses.includes(via)) return [];

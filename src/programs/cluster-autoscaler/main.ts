@@ -7,9 +7,11 @@ import type { ApiObject } from '../../api/meta/object.ts';
 import { parseTime } from '../../api/meta/time.ts';
 import type { StorageClass } from '../../api/generated/storage-v1.ts';
 import { printYaml } from '../../api/yaml/print-yaml.ts';
-import { attempt, cloudController, hasTaint, repeat, setTaint, v1, type CloudContext } from '../../client/cloud-controller.ts';
+import { attempt, cloudController, hasTaint, logRefusal, setTaint, type CloudContext } from '../../client/cloud-controller.ts';
+import { runController } from '../../client/controller.ts';
 import { createEventRecorder, type EventRecorder } from '../../client/event-recorder.ts';
 import { keyOf, startInformer, waitForSync } from '../../client/informer.ts';
+import { refs, v1 } from '../../client/resources.ts';
 import type { Task } from '../../kernel/task.ts';
 import { CloudError, type NodeGroup } from '../../wire/cloud.ts';
 import { VolumeBinder } from '../kube-scheduler/volumes.ts';
@@ -51,7 +53,8 @@ export const clusterAutoscaler = cloudController('cluster-autoscaler', function*
     volumes,
     namespaceLabels: (name) => informers.namespaces.get(name)?.metadata.labels ?? {},
   }));
-  yield* repeat(host, scanMs, () => autoscaler.scan());
+  const reconcile = () => logRefusal(host, autoscaler.scan());
+  yield* runController(host, { name: 'cluster-autoscaler', watches: Object.values(informers), periodMs: scanMs, reconcile });
 });
 
 const readiness = (node: Node): string | undefined => findCondition(node.status?.conditions, 'Ready')?.status;
@@ -204,7 +207,7 @@ class Autoscaler {
         if (elapsedMs > maxEvictionMs) throw new CloudError(`failed to evict pod ${keyOf(pod)} within allowed timeout`);
         const { name, namespace = '' } = pod.metadata;
         const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace } };
-        yield* attempt(client.subresource('POST', v1('pods'), namespace, name, 'eviction', eviction));
+        yield* attempt(client.subresource('POST', refs.pods, namespace, name, 'eviction', eviction));
       }
       yield* host.clock.sleep(5000);
     }
@@ -216,7 +219,7 @@ class Autoscaler {
     const { namespace, name } = statusMap.metadata;
     const options = { query: { fieldManager: 'cluster-autoscaler', force: 'true' } };
     this.status = yield* this.context.client.patch(
-      v1('configmaps'),
+      refs.configMaps,
       namespace,
       name,
       'application/apply-patch+yaml',

@@ -1,6 +1,7 @@
 // CoreDNS: the cluster's name server. Answers for Services and pods from API objects; forwards everything else.
 import type { Service } from '../../api/generated/core-v1.ts';
 import type { EndpointSlice } from '../../api/generated/discovery-v1.ts';
+import { refs } from '../../client/resources.ts';
 import type { Connection, Host, Program } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { ApiObject } from '../../api/meta/object.ts';
@@ -60,24 +61,14 @@ class NameServer {
     this.#host = host;
     this.#corefile = corefile;
     const client = createApiClient(host, { ...connectionOf(host, corefile.kubeconfig), userAgent: 'CoreDNS/1.14.1' });
-    const services = startInformer<Service>(
-      host,
-      client,
-      { group: '', version: 'v1', resource: 'services' },
-      { indexers: { ip: (service) => service.spec.clusterIPs ?? [] } },
-    );
-    const slices = startInformer<EndpointSlice>(
-      host,
-      client,
-      { group: 'discovery.k8s.io', version: 'v1', resource: 'endpointslices' },
-      {
-        indexers: {
-          service: (slice) => [`${slice.metadata.namespace ?? ''}/${slice.metadata.labels?.['kubernetes.io/service-name'] ?? ''}`],
-          ip: (slice) => (slice.endpoints ?? []).flatMap((endpoint) => endpoint.addresses),
-        },
+    const services = startInformer<Service>(host, client, refs.services, { indexers: { ip: (service) => service.spec.clusterIPs ?? [] } });
+    const slices = startInformer<EndpointSlice>(host, client, refs.endpointSlices, {
+      indexers: {
+        service: (slice) => [`${slice.metadata.namespace ?? ''}/${slice.metadata.labels?.['kubernetes.io/service-name'] ?? ''}`],
+        ip: (slice) => (slice.endpoints ?? []).flatMap((endpoint) => endpoint.addresses),
       },
-    );
-    const namespaces: RunningInformer = startInformer<ApiObject>(host, client, { group: '', version: 'v1', resource: 'namespaces' });
+    });
+    const namespaces: RunningInformer = startInformer<ApiObject>(host, client, refs.namespaces);
     this.#directory = {
       service: (namespace, name) => services.get(`${namespace}/${name}`),
       hasNamespace: (name) => namespaces.get(name) !== undefined,

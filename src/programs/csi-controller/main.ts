@@ -3,29 +3,27 @@ import type { PersistentVolume, PersistentVolumeClaim } from '../../api/generate
 import { classNameOf, selectedNode } from '../../api/core/volume-match.ts';
 import { wholeValue } from '../../api/meta/quantity.ts';
 import type { StorageClass, VolumeAttachment } from '../../api/generated/storage-v1.ts';
-import { attempt, cloudController, reconcileEach, setFinalizer, v1, type CloudContext } from '../../client/cloud-controller.ts';
-import type { Informer } from '../../client/contract.ts';
+import { provisionedByAnnotation } from '../../api/meta/well-known.ts';
+import { attempt, cloudController, reconcileEach, setFinalizer, type CloudContext } from '../../client/cloud-controller.ts';
 import { createEventRecorder } from '../../client/event-recorder.ts';
-import { keyOf, startInformer } from '../../client/informer.ts';
+import { keyOf, startInformer, type RunningInformer } from '../../client/informer.ts';
+import { mergePatch, refs } from '../../client/resources.ts';
 import type { Task } from '../../kernel/task.ts';
 import { CloudError, diskFolder } from '../../wire/cloud.ts';
 
-const volumesRef = v1('persistentvolumes');
-const attachmentsRef = v1('volumeattachments', 'storage.k8s.io');
-const provisionedBy = 'pv.kubernetes.io/provisioned-by';
 const diskFinalizer = 'external-provisioner.volume.kubernetes.io/finalizer';
 const zoneLabel = 'topology.kubernetes.io/zone';
 
 export const csiController = cloudController('csi-controller', function* (context) {
   const driver = context.flags.get('driver') ?? '';
-  const volumes = startInformer<PersistentVolume>(context.host, context.client, volumesRef);
+  const volumes = startInformer<PersistentVolume>(context.host, context.client, refs.volumes);
   yield* volumes.waitForSync();
   startProvisioner(context, driver, volumes);
   startReclaimer(context, driver, volumes);
   startAttacher(context, driver, volumes);
 });
 
-function startProvisioner({ host, client, cloud }: CloudContext, driver: string, volumes: Informer<PersistentVolume>): void {
+function startProvisioner({ host, client, cloud }: CloudContext, driver: string, volumes: RunningInformer<PersistentVolume>): void {
   const recorder = createEventRecorder(host, client, { component: `${driver}_${host.hostname}` });
   const record = (claim: PersistentVolumeClaim, type: 'Normal' | 'Warning', reason: string, message: string): void =>
     recorder.event({ ...claim, apiVersion: 'v1', kind: 'PersistentVolumeClaim' }, type, reason, message);
@@ -50,15 +48,15 @@ function startProvisioner({ host, client, cloud }: CloudContext, driver: string,
     record(claim, 'Normal', 'Provisioning', `External provisioner is provisioning volume for claim "${keyOf(claim)}"`);
     if (accessModes.some((mode) => mode.endsWith('Many')))
       throw new CloudError('rpc error: code = InvalidArgument desc = Volume capabilities not supported');
-    const storageClass = yield* client.get<StorageClass>(v1('storageclasses', 'storage.k8s.io'), '', classNameOf(claim));
+    const storageClass = yield* client.get<StorageClass>(refs.storageClasses, '', classNameOf(claim));
     const sizeGiB = Math.ceil(wholeValue(resources?.requests?.['storage'] ?? '1') / (1 << 30));
     const { disks } = yield* cloud.call('CreateDisk', { name, sizeGiB, zone: yield* chooseZone(annotations[selectedNode], storageClass) });
     // An earlier attempt may have created the disk in another zone.
     const values = disks.filter((disk) => disk.name === name).map(({ zone }) => zone);
-    yield* client.create<PersistentVolume>(volumesRef, '', {
+    yield* client.create<PersistentVolume>(refs.volumes, '', {
       apiVersion: 'v1',
       kind: 'PersistentVolume',
-      metadata: { name, annotations: { [provisionedBy]: driver }, finalizers: [diskFinalizer] },
+      metadata: { name, annotations: { [provisionedByAnnotation]: driver }, finalizers: [diskFinalizer] },
       spec: {
         accessModes,
         volumeMode,
@@ -73,8 +71,9 @@ function startProvisioner({ host, client, cloud }: CloudContext, driver: string,
     record(claim, 'Normal', 'ProvisioningSucceeded', `Successfully provisioned volume ${name}`);
   }
 
-  reconcileEach(host, startInformer<PersistentVolumeClaim>(host, client, v1('persistentvolumeclaims')), {
+  reconcileEach(host, {
     name: 'provisioner',
+    watches: [startInformer<PersistentVolumeClaim>(host, client, refs.claims)],
     retryMs: 1000,
     reconcile: provision,
     onFailure: (claim, message) =>
@@ -82,26 +81,28 @@ function startProvisioner({ host, client, cloud }: CloudContext, driver: string,
   });
 }
 
-function startReclaimer({ host, client, cloud }: CloudContext, driver: string, volumes: Informer<PersistentVolume>): void {
-  reconcileEach(host, volumes, {
+function startReclaimer({ host, client, cloud }: CloudContext, driver: string, volumes: RunningInformer<PersistentVolume>): void {
+  reconcileEach(host, {
     name: 'reclaimer',
+    watches: [volumes],
     retryMs: 1000,
     *reconcile(volume) {
       const { metadata, spec, status } = volume;
-      if (metadata.annotations?.[provisionedBy] !== driver || spec.csi === undefined || status?.phase === 'Bound') return;
+      if (metadata.annotations?.[provisionedByAnnotation] !== driver || spec.csi === undefined || status?.phase === 'Bound') return;
       if (spec.persistentVolumeReclaimPolicy === 'Delete' && status?.phase === 'Released') {
         yield* cloud.call('DeleteDisk', { name: spec.csi.volumeHandle });
-        if (metadata.deletionTimestamp === undefined) yield* client.delete(volumesRef, '', metadata.name);
+        if (metadata.deletionTimestamp === undefined) yield* client.delete(refs.volumes, '', metadata.name);
       }
-      if (metadata.deletionTimestamp !== undefined) yield* setFinalizer(client, volumesRef, volume, diskFinalizer, false);
+      if (metadata.deletionTimestamp !== undefined) yield* setFinalizer(client, refs.volumes, volume, diskFinalizer, false);
     },
   });
 }
 
-function startAttacher({ host, client, cloud }: CloudContext, driver: string, volumes: Informer<PersistentVolume>): void {
+function startAttacher({ host, client, cloud }: CloudContext, driver: string, volumes: RunningInformer<PersistentVolume>): void {
   const finalizer = `external-attacher/${driver.replaceAll('.', '-')}`;
-  reconcileEach(host, startInformer<VolumeAttachment>(host, client, attachmentsRef), {
+  reconcileEach(host, {
     name: 'attacher',
+    watches: [startInformer<VolumeAttachment>(host, client, refs.volumeAttachments)],
     retryMs: 1000,
     *reconcile(attachment) {
       const { metadata, spec } = attachment;
@@ -110,16 +111,16 @@ function startAttacher({ host, client, cloud }: CloudContext, driver: string, vo
       const disk = { name: volumes.get(volumeName)?.spec.csi?.volumeHandle ?? volumeName, instance: spec.nodeName };
       if (metadata.deletionTimestamp !== undefined) {
         yield* cloud.call('DetachDisk', disk);
-        return yield* setFinalizer(client, attachmentsRef, attachment, finalizer, false);
+        return yield* setFinalizer(client, refs.volumeAttachments, attachment, finalizer, false);
       }
       if (attachment.status?.attached === true) return;
-      yield* setFinalizer(client, attachmentsRef, attachment, finalizer, true);
+      yield* setFinalizer(client, refs.volumeAttachments, attachment, finalizer, true);
       const message = yield* attempt(cloud.call('AttachDisk', disk));
       const status =
         message === undefined
           ? { attached: true, attachError: null, attachmentMetadata: { devicePath: diskFolder(disk.name) } }
           : { attachError: { message } };
-      yield* client.patch(attachmentsRef, '', metadata.name, 'application/merge-patch+json', { status }, { subresource: 'status' });
+      yield* client.patch(refs.volumeAttachments, '', metadata.name, mergePatch, { status }, { subresource: 'status' });
       if (message !== undefined) throw new CloudError(message);
     },
   });

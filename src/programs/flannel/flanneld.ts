@@ -1,17 +1,16 @@
 // flanneld runs on every node. It writes the node's pod subnet to a file and maintains routes to the other nodes' pods.
 import type { Node } from '../../api/generated/core-v1.ts';
-import { ApiError } from '../../client/api-error.ts';
+import { isRequestError } from '../../client/api-error.ts';
 import { startInformer } from '../../client/informer.ts';
 import { klog } from '../../client/klog.ts';
 import { loadInClusterConfig } from '../../client/kubeconfig.ts';
+import { mergePatch, refs } from '../../client/resources.ts';
 import { createApiClient } from '../../client/rest-client.ts';
 import type { Host, PrivilegedHost, Program, Route } from '../../kernel/host.ts';
-import { NetworkError } from '../../kernel/network/network-error.ts';
 import type { Task } from '../../kernel/task.ts';
 import { serveTasks } from '../images/http-app.ts';
 import { imageProgram } from '../images/image-content.ts';
 
-const nodeRef = { group: '', version: 'v1', resource: 'nodes' };
 const annotation = (name: string): string => `flannel.alpha.coreos.com/${name}`;
 const addressOf = ({ status }: Node): string | undefined => status?.addresses?.find(({ type }) => type === 'InternalIP')?.address;
 
@@ -38,7 +37,7 @@ class Agent {
     const { server, tls, tokenFile } = loadInClusterConfig(host);
     const client = createApiClient(host, { server, tls, tokenFile, userAgent: 'flanneld' });
     const own = host.hostname;
-    const nodes = startInformer<Node>(host, client, nodeRef);
+    const nodes = startInformer<Node>(host, client, refs.nodes);
     const changed = host.tasks.mailbox<true>();
     nodes.onChange(({ object, old }) => {
       if (old === undefined || old.spec?.podCIDR !== object.spec?.podCIDR || addressOf(old) !== addressOf(object)) changed.put(true);
@@ -52,14 +51,7 @@ class Agent {
         klog(host, 'E', 'main.go:359', `Error registering network: failed to acquire lease: node "${own}" pod cidr not assigned`);
       else if (!this.isReady) {
         yield* this.#annotate(() =>
-          client.patch(
-            nodeRef,
-            '',
-            own,
-            'application/merge-patch+json',
-            { metadata: { annotations: annotationsOf(node) } },
-            { subresource: 'status' },
-          ),
+          client.patch(refs.nodes, '', own, mergePatch, { metadata: { annotations: annotationsOf(node) } }, { subresource: 'status' }),
         );
         this.#writeSubnet(subnet);
         this.isReady = true;
@@ -75,7 +67,7 @@ class Agent {
         yield* patch();
         return;
       } catch (error) {
-        if (!(error instanceof ApiError) && !(error instanceof NetworkError)) throw error;
+        if (!isRequestError(error)) throw error;
         klog(this.#host, 'E', 'kube.go:409', 'Failed to set annotations', { err: error.message });
         yield* this.#host.clock.sleep(1000);
       }

@@ -4,10 +4,11 @@ import type { WebhookConfiguration } from '../../api/admissionregistration/types
 import type { Secret } from '../../api/generated/core-v1.ts';
 import { encodeBase64 } from '../../api/meta/base64.ts';
 import { formatTime } from '../../api/meta/time.ts';
-import { ApiError, isNotFound } from '../../client/api-error.ts';
+import { ApiError, isNotFound, isRequestError } from '../../client/api-error.ts';
 import type { ApiClient } from '../../client/contract.ts';
 import { type Flags, parseFlags } from '../../client/flags.ts';
 import { loadInClusterConfig } from '../../client/kubeconfig.ts';
+import { refs } from '../../client/resources.ts';
 import { createApiClient } from '../../client/rest-client.ts';
 import type { Host, Program } from '../../kernel/host.ts';
 import { NetworkError } from '../../kernel/network/network-error.ts';
@@ -15,7 +16,6 @@ import type { Task } from '../../kernel/task.ts';
 import { encodeCertificate, encodePrivateKey, issueCertificate } from '../../wire/tls-handshake.ts';
 import { imageProgram } from '../images/image-content.ts';
 
-const secrets = { group: '', version: 'v1', resource: 'secrets' };
 const hundredYearsMs = 36_500 * 86_400_000;
 
 export const certgen: Program = {
@@ -32,7 +32,7 @@ export const certgen: Program = {
       else host.output.write('Use this to create a ca and signed certificates and patch admission webhooks\n');
       return 0;
     } catch (error) {
-      if (!(error instanceof ApiError) && !(error instanceof NetworkError)) throw error;
+      if (!isRequestError(error)) throw error;
       log('fatal', error.message);
       return 1;
     } finally {
@@ -47,7 +47,7 @@ function* create(host: Host, client: ApiClient, flags: Flags, log: Log): Task<vo
   const namespace = flags.get('namespace') ?? 'default';
   const name = flags.get('secret-name') ?? '';
   try {
-    yield* client.get<Secret>(secrets, namespace, name);
+    yield* client.get<Secret>(refs.secrets, namespace, name);
     log('info', 'secret already exists');
     return;
   } catch (error) {
@@ -59,7 +59,7 @@ function* create(host: Host, client: ApiClient, flags: Flags, log: Log): Task<vo
   const names = (flags.get('host') ?? '').split(',');
   const own = issueCertificate(host.random, { commonName: 'nil2', usages: ['server auth'], dnsNames: names, ...validity }, authority);
   log('info', 'creating new secret');
-  yield* client.create<Secret>(secrets, namespace, {
+  yield* client.create<Secret>(refs.secrets, namespace, {
     apiVersion: 'v1',
     kind: 'Secret',
     metadata: { name, namespace },
@@ -73,7 +73,7 @@ function* create(host: Host, client: ApiClient, flags: Flags, log: Log): Task<vo
 
 function* patch(client: ApiClient, flags: Flags, log: Log): Task<void> {
   const secretName = flags.get('secret-name') ?? '';
-  const secret = yield* client.get<Secret>(secrets, flags.get('namespace') ?? 'default', secretName);
+  const secret = yield* client.get<Secret>(refs.secrets, flags.get('namespace') ?? 'default', secretName);
   const caBundle = secret.data?.['ca'];
   if (caBundle === undefined) throw new NetworkError('EPROTO', `no ca in secret '${secretName}'`);
   const kinds = { validating: 'validatingwebhookconfigurations', mutating: 'mutatingwebhookconfigurations' };

@@ -3,15 +3,15 @@
 import type { Secret } from '../../api/generated/core-v1.ts';
 import type { Ingress, IngressClass, IngressLoadBalancerIngress } from '../../api/generated/networking-v1.ts';
 import { formatTime } from '../../api/meta/time.ts';
-import { ApiError } from '../../client/api-error.ts';
+import { isRequestError } from '../../client/api-error.ts';
 import type { ApiClient } from '../../client/contract.ts';
 import { type Flags, parseFlags } from '../../client/flags.ts';
 import { startInformer, type RunningInformer, waitForSync } from '../../client/informer.ts';
 import { klog } from '../../client/klog.ts';
 import { loadInClusterConfig } from '../../client/kubeconfig.ts';
+import { refs } from '../../client/resources.ts';
 import { createApiClient } from '../../client/rest-client.ts';
 import type { Host, Program } from '../../kernel/host.ts';
-import { NetworkError } from '../../kernel/network/network-error.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { HttpRequest, HttpResponse } from '../../wire/http.ts';
 import { serveHttp, type ServeOptions } from '../../wire/http-server.ts';
@@ -21,8 +21,6 @@ import { imageProgram } from '../images/image-content.ts';
 import { computeRoutes, findClash, findRoute, matchesHost, rewritePath, type Route } from './routes.ts';
 import { issueDefaultCertificate, keyPairOf, queryText, ServiceProxy } from '../../client/service-proxy.ts';
 
-const core = (resource: string) => ({ group: '', version: 'v1', resource });
-const networking = (resource: string) => ({ group: 'networking.k8s.io', version: 'v1', resource });
 const legacyClass = 'kubernetes.io/ingress.class';
 
 const reasons = {
@@ -59,9 +57,9 @@ class Controller {
     const { server, tls, tokenFile } = loadInClusterConfig(host);
     this.#client = createApiClient(host, { server, tls, tokenFile, userAgent: 'nginx-ingress-controller' });
     const onError = (message: string): void => klog(host, 'E', 'reflector.go:205', 'Failed to watch', { err: message });
-    this.#ingresses = startInformer<Ingress>(host, this.#client, networking('ingresses'), { onError });
-    this.#classes = startInformer<IngressClass>(host, this.#client, networking('ingressclasses'), { onError });
-    this.#secrets = startInformer<Secret>(host, this.#client, core('secrets'), { onError });
+    this.#ingresses = startInformer<Ingress>(host, this.#client, refs.ingresses, { onError });
+    this.#classes = startInformer<IngressClass>(host, this.#client, refs.ingressClasses, { onError });
+    this.#secrets = startInformer<Secret>(host, this.#client, refs.secrets, { onError });
     this.#proxy = new ServiceProxy(host, this.#client, { onError, errorPage });
   }
 
@@ -194,10 +192,10 @@ class Controller {
       const { name, namespace = '' } = ingress.metadata;
       try {
         const status = { loadBalancer: { ingress: addresses } };
-        yield* this.#client.updateStatus<Ingress>(networking('ingresses'), namespace, { ...ingress, status });
+        yield* this.#client.updateStatus<Ingress>(refs.ingresses, namespace, { ...ingress, status });
         klog(this.#host, 'I', 'status.go:304', 'updating Ingress status', { namespace, ingress: name });
       } catch (error) {
-        if (!(error instanceof ApiError) && !(error instanceof NetworkError)) throw error;
+        if (!isRequestError(error)) throw error;
         klog(this.#host, 'W', 'status.go:309', 'error updating ingress rule', { err: error.message });
       }
     }

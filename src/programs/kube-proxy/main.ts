@@ -2,6 +2,8 @@
 import type { Service } from '../../api/generated/core-v1.ts';
 import type { EndpointSlice } from '../../api/generated/discovery-v1.ts';
 import { definedFields } from '../../api/meta/defined-fields.ts';
+import { serviceNameLabel } from '../../api/meta/well-known.ts';
+import { refs } from '../../client/resources.ts';
 import type { Host, NatService, PrivilegedHost, Program } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
 import { formatTime } from '../../api/meta/time.ts';
@@ -17,7 +19,7 @@ import type { KubeProxyEvent } from './events.ts';
 import { computeHealthPorts, HealthPorts } from './health-ports.ts';
 import { answerMetrics } from './metrics.ts';
 import { renderRules } from '../../wire/service-rules.ts';
-import { changedNames, computeRules, serviceNameLabel } from './rules.ts';
+import { changedNames, computeRules } from './rules.ts';
 import { UserspaceProxy } from './userspace.ts';
 import { createEventRecorder } from '../../client/event-recorder.ts';
 
@@ -47,22 +49,14 @@ export const kubeProxy: Program = {
     klog(host, 'I', 'server_linux.go:132', `Using ${config.mode} Proxier`);
     klog(host, 'I', 'config.go:200', 'Starting service config controller');
     klog(host, 'I', 'config.go:106', 'Starting endpoint slice config controller');
-    const services = startInformer<Service>(
-      host,
-      client,
-      { group: '', version: 'v1', resource: 'services' },
-      { labelSelector: '!service.kubernetes.io/headless,!service.kubernetes.io/service-proxy-name' },
-    );
-    const slices = startInformer<EndpointSlice>(
-      host,
-      client,
-      { group: 'discovery.k8s.io', version: 'v1', resource: 'endpointslices' },
-      {
-        labelSelector: '!service.kubernetes.io/headless,!service.kubernetes.io/service-proxy-name',
-        indexers: { service: (slice) => [`${slice.metadata.namespace ?? ''}/${slice.metadata.labels?.[serviceNameLabel] ?? ''}`] },
-      },
-    );
-    startInformer(host, client, { group: '', version: 'v1', resource: 'nodes' }, { fieldSelector: `metadata.name=${config.nodeName}` });
+    const services = startInformer<Service>(host, client, refs.services, {
+      labelSelector: '!service.kubernetes.io/headless,!service.kubernetes.io/service-proxy-name',
+    });
+    const slices = startInformer<EndpointSlice>(host, client, refs.endpointSlices, {
+      labelSelector: '!service.kubernetes.io/headless,!service.kubernetes.io/service-proxy-name',
+      indexers: { service: (slice) => [`${slice.metadata.namespace ?? ''}/${slice.metadata.labels?.[serviceNameLabel] ?? ''}`] },
+    });
+    startInformer(host, client, refs.nodes, { fieldSelector: `metadata.name=${config.nodeName}` });
     const changes = host.tasks.mailbox<'soon' | 'now'>();
     const note = (): void => {
       if (changes.size === 0) changes.put('soon');

@@ -20,8 +20,6 @@ export interface RuleInputs {
   readonly clusterCidr?: string;
 }
 
-export const serviceNameLabel = 'kubernetes.io/service-name';
-
 export function computeRules(inputs: RuleInputs): readonly NatService[] {
   const rules: NatService[] = [];
   for (const service of inputs.services) {

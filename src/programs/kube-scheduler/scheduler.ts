@@ -1,10 +1,11 @@
 // The scheduling loop around decide.ts: watches the cluster, takes one pod at a time from the queue, and binds it, or says why not.
+import { refs, strategicPatch } from '../../client/resources.ts';
 import { explainFilters, explainScores } from './explain.ts';
 import type { Place } from '../../api/core/volume-match.ts';
 import type { Node, Pod, PodCondition } from '../../api/generated/core-v1.ts';
 import { definedFields } from '../../api/meta/defined-fields.ts';
 import { formatTime } from '../../api/meta/time.ts';
-import type { ApiClient, ResourceRef } from '../../client/contract.ts';
+import type { ApiClient } from '../../client/contract.ts';
 import type { Host, Latch } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
 import { SchedulerCache, sameLabels } from './cache.ts';
@@ -22,7 +23,6 @@ import { VolumeBinder, type VolumePlan } from './volumes.ts';
 /** Writes an event about `about`; `related` is the other object of the story. */
 export type Recorder = (about: Pod, type: 'Normal' | 'Warning', reason: string, action: string, note: string, related?: Pod) => void;
 
-const pods: ResourceRef = { group: '', version: 'v1', resource: 'pods' };
 const decisionsKept = 200;
 
 export class Scheduler {
@@ -138,7 +138,7 @@ export class Scheduler {
       if (plan !== undefined) yield* this.volumes.bind(plan);
       where = 'binding rejected: running Bind plugin "DefaultBinder"';
       const binding = { apiVersion: 'v1', kind: 'Binding', metadata: { name, namespace, uid }, target: { kind: 'Node', name: node } };
-      yield* this.client.subresource('POST', pods, namespace, name, 'binding', binding);
+      yield* this.client.subresource('POST', refs.pods, namespace, name, 'binding', binding);
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error);
       this.cache.forget(uid);
@@ -204,10 +204,10 @@ export class Scheduler {
     };
     try {
       yield* this.client.patch(
-        pods,
+        refs.pods,
         info.namespace,
         info.pod.metadata.name,
-        'application/strategic-merge-patch+json',
+        strategicPatch,
         { status: change },
         { subresource: 'status' },
       );
@@ -231,14 +231,14 @@ export class Scheduler {
           lastTransitionTime: formatTime(this.host.clock.wallMs()),
         };
         yield* this.client.patch(
-          pods,
+          refs.pods,
           namespace,
           name,
-          'application/strategic-merge-patch+json',
+          strategicPatch,
           { status: { conditions: [condition] } },
           { subresource: 'status' },
         );
-        yield* this.client.delete(pods, namespace, name);
+        yield* this.client.delete(refs.pods, namespace, name);
         this.record(
           this.informers.pods.get(key) ?? pod,
           'Normal',

@@ -13,7 +13,8 @@ import {
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../api/generated/core-v1.ts';
 import type { StorageClass } from '../../api/generated/storage-v1.ts';
 import { definedFields } from '../../api/meta/defined-fields.ts';
-import type { ApiClient, Informer, ResourceRef } from '../../client/contract.ts';
+import type { ApiClient, Informer } from '../../client/contract.ts';
+import { refs } from '../../client/resources.ts';
 import { PlainError } from '../../kernel/plain-error.ts';
 import type { Host } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
@@ -49,8 +50,6 @@ export interface VolumeView {
 /** Says why a pod's volumes could not be bound. */
 class VolumeBindingError extends PlainError {}
 
-const claimsRef: ResourceRef = { group: '', version: 'v1', resource: 'persistentvolumeclaims' };
-const volumesRef: ResourceRef = { group: '', version: 'v1', resource: 'persistentvolumes' };
 const bindTimeoutMs = 600_000;
 
 export class VolumeBinder implements VolumeView {
@@ -127,7 +126,7 @@ export class VolumeBinder implements VolumeView {
           apiVersion: 'v1',
           ...definedFields({ resourceVersion: metadata.resourceVersion }),
         };
-        yield* this.client.update<PersistentVolume>(volumesRef, '', {
+        yield* this.client.update<PersistentVolume>(refs.volumes, '', {
           ...volume,
           apiVersion: 'v1',
           kind: 'PersistentVolume',
@@ -137,7 +136,7 @@ export class VolumeBinder implements VolumeView {
       }
       for (const claim of toProvision) {
         if (claim.metadata.annotations?.[selectedNode] === node) continue;
-        yield* this.client.update<PersistentVolumeClaim>(claimsRef, claim.metadata.namespace ?? '', {
+        yield* this.client.update<PersistentVolumeClaim>(refs.claims, claim.metadata.namespace ?? '', {
           ...claim,
           apiVersion: 'v1',
           kind: 'PersistentVolumeClaim',

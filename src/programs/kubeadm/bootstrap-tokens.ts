@@ -3,11 +3,11 @@ import { decodeBase64 } from '../../api/meta/base64.ts';
 import { definedFields } from '../../api/meta/defined-fields.ts';
 import type { ApiObject } from '../../api/meta/object.ts';
 import { formatTime, parseTime } from '../../api/meta/time.ts';
-import type { ApiClient, ResourceRef } from '../../client/contract.ts';
+import type { ApiClient } from '../../client/contract.ts';
+import { refs } from '../../client/resources.ts';
 import type { Random } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
 
-export const secretsRef: ResourceRef = { group: '', version: 'v1', resource: 'secrets' };
 export const nodeTokenGroup = 'system:bootstrappers:kubeadm:default-node-token';
 const type = 'bootstrap.kubernetes.io/token';
 const alphabet = 'abcdefghijklmnopqrstuvwxyz0123456789';
@@ -64,6 +64,6 @@ function readTokenSecret(secret: ApiObject): BootstrapToken | undefined {
 }
 
 export function* listTokens(api: ApiClient): Task<readonly BootstrapToken[]> {
-  const list = yield* api.list(secretsRef, 'kube-system', { query: { fieldSelector: `type=${type}` } });
+  const list = yield* api.list(refs.secrets, 'kube-system', { query: { fieldSelector: `type=${type}` } });
   return list.items.map(readTokenSecret).filter((token) => token !== undefined);
 }

@@ -2,8 +2,9 @@
 // answer, e.g. because its certificate expired.
 import { parseYaml } from '../../api/yaml/parse-yaml.ts';
 import { isApiError, isNotFound } from '../../client/api-error.ts';
-import type { ApiClient, ResourceRef } from '../../client/contract.ts';
+import type { ApiClient } from '../../client/contract.ts';
 import { loadKubeconfig } from '../../client/kubeconfig.ts';
+import { refs } from '../../client/resources.ts';
 import { NetworkError } from '../../kernel/network/network-error.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { ApiObject } from '../../api/meta/object.ts';
@@ -14,13 +15,11 @@ import type { ClusterPlan } from './cluster-plan.ts';
 import { Failure, type Context } from './context.ts';
 import { manifestPath } from './manifests.ts';
 
-export const configMapsRef: ResourceRef = { group: '', version: 'v1', resource: 'configmaps' };
-
 type ConfigMap = ApiObject & { readonly data?: Readonly<Record<string, string>> };
 
 /** Throws ApiError or NetworkError. */
 export function* fetchPlan(api: ApiClient): Task<ClusterPlan> {
-  const map = yield* api.get<ConfigMap>(configMapsRef, 'kube-system', 'kubeadm-config', { timeoutMs: 10_000 });
+  const map = yield* api.get<ConfigMap>(refs.configMaps, 'kube-system', 'kubeadm-config', { timeoutMs: 10_000 });
   return readClusterConfiguration(map.data?.['ClusterConfiguration'] ?? '');
 }
 

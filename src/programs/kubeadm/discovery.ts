@@ -3,11 +3,11 @@
 import { decodeBase64 } from '../../api/meta/base64.ts';
 import type { ApiObject } from '../../api/meta/object.ts';
 import { parseYaml } from '../../api/yaml/parse-yaml.ts';
+import { refs } from '../../client/resources.ts';
 import type { Task } from '../../kernel/task.ts';
 import { authorityPin, signClusterInfo } from '../../wire/bootstrap-signature.ts';
 import { decodeCertificates } from '../../wire/tls-handshake.ts';
 import type { Certificate } from '../../wire/tls.ts';
-import { configMapsRef } from './cluster-plan-source.ts';
 import { Failure, type Context } from './context.ts';
 
 export interface Discovered {
@@ -33,7 +33,7 @@ export function* discover(context: Context, endpoint: string, token: string): Ta
     "couldn't validate the identity of the API Server",
     context.flags.durationMs('discovery-timeout', 60_000),
     function* () {
-      const info = yield* anonymous.get<ClusterInfo>(configMapsRef, 'kube-public', 'cluster-info');
+      const info = yield* anonymous.get<ClusterInfo>(refs.configMaps, 'kube-public', 'cluster-info');
       const kubeconfig = info.data?.['kubeconfig'] ?? '';
       const signature = info.data?.[`jws-kubeconfig-${id}`];
       // Wait until the controller manager has signed cluster-info with the new token.

@@ -2,6 +2,7 @@
 // remain. A marker file makes it run once.
 import type { Node } from '../../api/generated/core-v1.ts';
 import { parseFlags } from '../../client/flags.ts';
+import { refs } from '../../client/resources.ts';
 import type { PrivilegedHost, Program } from '../../kernel/host.ts';
 import { isConditionTrue } from '../../api/meta/conditions.ts';
 import type { ApiClient } from '../../client/contract.ts';
@@ -13,7 +14,7 @@ import { kubernetesFolder, pkiFolder } from './certificates.ts';
 import { Context } from './context.ts';
 import type { KubeadmEvent } from './events.ts';
 import { localStorageObjects } from './local-storage.ts';
-import { createObjects, markControlPlane, nodesRef, waitForControlPlane } from './set-up.ts';
+import { createObjects, markControlPlane, waitForControlPlane } from './set-up.ts';
 
 const marker = `${kubernetesFolder}/first-boot-done`;
 export const firstBootConfigPath = `${kubernetesFolder}/first-boot.json`;
@@ -68,7 +69,7 @@ const timeoutMs = 60_000;
 function* waitForNodes(context: Context, api: ApiClient, count: number): Task<void> {
   const untilMs = context.host.clock.nowMs() + timeoutMs;
   yield* context.waitFor('nodes', 2 * timeoutMs, function* () {
-    const { items } = yield* api.list(nodesRef, '');
+    const { items } = yield* api.list(refs.nodes, '');
     return items.filter((node) => isConditionTrue((node as Node).status?.conditions, 'Ready')).length >= count ||
       context.host.clock.nowMs() >= untilMs
       ? true

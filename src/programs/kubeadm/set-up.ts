@@ -1,12 +1,12 @@
 // The phases of `kubeadm init` that talk to the API server: they make a control plane that runs into a cluster that others can join.
 import { isAlreadyExists } from '../../client/api-error.ts';
-import type { ApiClient, ResourceRef } from '../../client/contract.ts';
+import type { ApiClient } from '../../client/contract.ts';
+import { refs, strategicPatch } from '../../client/resources.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { AddonObject } from './addon-object.ts';
 import type { Context } from './context.ts';
 import type { KubeadmEvent } from './events.ts';
 
-export const nodesRef: ResourceRef = { group: '', version: 'v1', resource: 'nodes' };
 const maxWaitMs = 300_000;
 
 export function* waitForControlPlane(context: Context, api: ApiClient, timeoutMs = maxWaitMs): Task<void> {
@@ -38,7 +38,7 @@ export function* markControlPlane(context: Context, api: ApiClient, name: string
   context.phase('mark-control-plane');
   const spec = taint ? { spec: { taints: [{ key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' }] } } : {};
   yield* context.waitFor(`mark node ${name}`, maxWaitMs, function* () {
-    yield* api.patch(nodesRef, '', name, 'application/strategic-merge-patch+json', { metadata: { labels: controlPlaneLabels }, ...spec });
+    yield* api.patch(refs.nodes, '', name, strategicPatch, { metadata: { labels: controlPlaneLabels }, ...spec });
     return true;
   });
 }

@@ -2,13 +2,14 @@
 // joining machine.
 import { decodeBase64, decodeBase64Bytes, encodeBase64, encodeBase64Bytes } from '../../api/meta/base64.ts';
 import type { ApiObject } from '../../api/meta/object.ts';
-import { isNotFound } from '../../client/api-error.ts';
+import { ignoring, isNotFound } from '../../client/api-error.ts';
 import type { ApiClient } from '../../client/contract.ts';
+import { refs } from '../../client/resources.ts';
 import type { Task } from '../../kernel/task.ts';
 import { digest } from '../../wire/tls-handshake.ts';
 import { group } from './addon-object.ts';
 import { readableBy } from './addons.ts';
-import { generateToken, nodeTokenGroup, secretsRef, tokenSecret } from './bootstrap-tokens.ts';
+import { generateToken, nodeTokenGroup, tokenSecret } from './bootstrap-tokens.ts';
 import { pkiFolder } from './certificates.ts';
 import { Failure, type Context } from './context.ts';
 import { createObjects } from './set-up.ts';
@@ -65,7 +66,7 @@ export function* uploadCertificates(context: Context, api: ApiClient, key: strin
   }
   const [id = '', secret = ''] = generateToken(context.host.random).split('.');
   const owner = yield* api.create(
-    secretsRef,
+    refs.secrets,
     'kube-system',
     tokenSecret({
       id,
@@ -90,12 +91,8 @@ export function* uploadCertificates(context: Context, api: ApiClient, key: strin
       },
     ],
   };
-  try {
-    yield* api.delete(secretsRef, 'kube-system', secretName);
-  } catch (error) {
-    if (!isNotFound(error)) throw error;
-  }
-  yield* api.create(secretsRef, 'kube-system', { apiVersion: 'v1', kind: 'Secret', metadata, data } as unknown as ApiObject);
+  yield* ignoring(isNotFound, api.delete(refs.secrets, 'kube-system', secretName));
+  yield* api.create(refs.secrets, 'kube-system', { apiVersion: 'v1', kind: 'Secret', metadata, data } as unknown as ApiObject);
   yield* createObjects(context, api, readableBy('kubeadm:kubeadm-certs', 'secrets', [secretName], [group(nodeTokenGroup)]));
   context.print('[upload-certs] Storing the certificates in Secret "kubeadm-certs" in the "kube-system" Namespace');
   context.print('[upload-certs] Using certificate key:');
@@ -107,7 +104,7 @@ export function* downloadCertificates(context: Context, api: ApiClient, key: str
   context.print('[download-certs] Downloading the certificates in Secret "kubeadm-certs" in the "kube-system" Namespace');
   let secret: ApiObject & { readonly data?: Readonly<Record<string, string>> };
   try {
-    secret = yield* api.get(secretsRef, 'kube-system', secretName);
+    secret = yield* api.get(refs.secrets, 'kube-system', secretName);
   } catch (error) {
     if (!isNotFound(error)) throw error;
     throw new Failure(

@@ -1,10 +1,10 @@
 // The kubelet's side of attachable CSI volumes: it declares a volume in use, waits until the volume is attached, and only then mounts it.
 import { attachmentName, uniqueVolumeName, type CsiVolume } from '../../api/storage/csi-names.ts';
 import type { VolumeAttachment } from '../../api/generated/storage-v1.ts';
+import { refs } from '../../client/resources.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { Kubelet } from './kubelet.ts';
 
-const attachmentsRef = { group: 'storage.k8s.io', version: 'v1', resource: 'volumeattachments' };
 const timeoutSeconds = 123;
 
 /**
@@ -16,7 +16,11 @@ export function* waitForAttach(kubelet: Kubelet, volume: CsiVolume): Task<string
   for (let second = 0; second < timeoutSeconds && kubelet.client !== undefined; second++) {
     const { volumesInUse = [], volumesAttached = [] } = kubelet.node()?.status ?? {};
     if (volumesInUse.includes(name) && volumesAttached.some((each) => each.name === name)) {
-      const { status } = yield* kubelet.client.get<VolumeAttachment>(attachmentsRef, '', attachmentName(volume, kubelet.config.nodeName));
+      const { status } = yield* kubelet.client.get<VolumeAttachment>(
+        refs.volumeAttachments,
+        '',
+        attachmentName(volume, kubelet.config.nodeName),
+      );
       return status?.attachmentMetadata?.['devicePath'];
     }
     yield* kubelet.host.clock.sleep(1000);

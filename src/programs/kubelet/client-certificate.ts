@@ -7,8 +7,9 @@ import type { ApiObject } from '../../api/meta/object.ts';
 import { formatTime } from '../../api/meta/time.ts';
 import { printYaml } from '../../api/yaml/print-yaml.ts';
 import { isApiError } from '../../client/api-error.ts';
-import type { ApiClient, ResourceRef } from '../../client/contract.ts';
+import type { ApiClient } from '../../client/contract.ts';
 import { loadKubeconfig } from '../../client/kubeconfig.ts';
+import { refs } from '../../client/resources.ts';
 import { createApiClient } from '../../client/rest-client.ts';
 import type { Host } from '../../kernel/host.ts';
 import { NetworkError } from '../../kernel/network/network-error.ts';
@@ -18,7 +19,6 @@ import type { KeyPair, TlsIdentity } from '../../wire/tls.ts';
 import type { KubeletEvent } from './events.ts';
 
 const currentPairPath = '/var/lib/kubelet/pki/kubelet-client-current.pem';
-const requestsRef: ResourceRef = { group: 'certificates.k8s.io', version: 'v1', resource: 'certificatesigningrequests' };
 const checkEveryMs = 60_000;
 const exitAfterMs = 300_000;
 
@@ -29,7 +29,7 @@ const exitAfterMs = 300_000;
 function* requestCertificate(host: Host, api: ApiClient, nodeName: string): Task<KeyPair> {
   const privateKey = host.random.hex(32);
   const wanted = { commonName: `system:node:${nodeName}`, organizations: ['system:nodes'], publicKey: publicKeyOf(privateKey) };
-  const created = yield* api.create(requestsRef, '', {
+  const created = yield* api.create(refs.signingRequests, '', {
     apiVersion: 'certificates.k8s.io/v1',
     kind: 'CertificateSigningRequest',
     metadata: { generateName: 'csr-' },
@@ -40,7 +40,7 @@ function* requestCertificate(host: Host, api: ApiClient, nodeName: string): Task
     },
   } as unknown as ApiObject);
   for (;;) {
-    const request = yield* api.get<CertificateSigningRequest>(requestsRef, '', created.metadata.name);
+    const request = yield* api.get<CertificateSigningRequest>(refs.signingRequests, '', created.metadata.name);
     const certificate = decodeCertificates(decodeBase64(request.status?.certificate ?? '') ?? '')[0];
     if (certificate !== undefined) return { certificate, privateKey };
     const refused = request.status?.conditions?.find((each) => each.type === 'Denied' || each.type === 'Failed');

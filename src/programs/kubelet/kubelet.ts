@@ -1,5 +1,6 @@
 // The kubelet's shared state: clients, the pods of this node and their workers, the node object.
 import type { Service, Node, Pod } from '../../api/generated/core-v1.ts';
+import { refs } from '../../client/resources.ts';
 import { watchUsage } from './usage.ts';
 import type { PrivilegedHost } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
@@ -12,13 +13,13 @@ import type { KubeletConfig } from './config.ts';
 import type { KubeletEvent } from './events.ts';
 import { Images } from './images.ts';
 import { MirrorPods } from './mirror-pods.ts';
-import { NodeHeartbeat, nodesRef } from './node-heartbeat.ts';
+import { NodeHeartbeat } from './node-heartbeat.ts';
 import { computeCapacity, extendedResources } from './node-status.ts';
 import { ObjectCache } from './object-cache.ts';
 import { PodWorker } from './pod-worker.ts';
 import { RuntimeClient } from './runtime-client.ts';
 import type { Counter } from '../../wire/metrics.ts';
-import { podsRef, StatusManager } from './status-manager.ts';
+import { StatusManager } from './status-manager.ts';
 import { isMirrorPod, podKey } from './types.ts';
 import { EvictionManager } from './eviction.ts';
 
@@ -65,10 +66,10 @@ export class Kubelet {
     tasks.spawn('status manager', this.statuses.run());
     if (this.client === undefined) return;
     const { nodeName } = this.config;
-    this.#nodes = startInformer<Node>(this.host, this.client, nodesRef, { fieldSelector: `metadata.name=${nodeName}` });
+    this.#nodes = startInformer<Node>(this.host, this.client, refs.nodes, { fieldSelector: `metadata.name=${nodeName}` });
     this.#nodes.onChange(({ object }) => this.#onNode(object));
-    this.#services = startInformer<Service>(this.host, this.client, { group: '', version: 'v1', resource: 'services' });
-    this.#pods = startInformer<Pod>(this.host, this.client, podsRef, { fieldSelector: `spec.nodeName=${nodeName}` });
+    this.#services = startInformer<Service>(this.host, this.client, refs.services);
+    this.#pods = startInformer<Pod>(this.host, this.client, refs.pods, { fieldSelector: `spec.nodeName=${nodeName}` });
     this.#pods.onChange(({ type, object }) => this.#onApiPod(type, object));
     tasks.spawn('usage', watchUsage(this));
     tasks.spawn('clean up', this.#cleanUpOrphans());

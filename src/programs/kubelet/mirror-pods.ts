@@ -1,12 +1,12 @@
 // Mirror pods represent static pods in the API. The kubelet creates them with the Node as owner, and recreates a deleted one.
 import type { Pod } from '../../api/generated/core-v1.ts';
+import { mirrorAnnotation } from '../../api/meta/well-known.ts';
+import { refs } from '../../client/resources.ts';
 import type { Task } from '../../kernel/task.ts';
-import { ApiError, isAlreadyExists, isNotFound } from '../../client/api-error.ts';
-import { NetworkError } from '../../kernel/network/network-error.ts';
+import { ignoring, isAlreadyExists, isNotFound, isRequestError } from '../../client/api-error.ts';
 import type { KubeletEvent } from './events.ts';
 import type { Kubelet } from './kubelet.ts';
-import { podsRef } from './status-manager.ts';
-import { hashAnnotation, isStaticPod, mirrorAnnotation, podKey } from './types.ts';
+import { hashAnnotation, isStaticPod, podKey } from './types.ts';
 
 export class MirrorPods {
   readonly #kubelet: Kubelet;
@@ -63,7 +63,7 @@ export class MirrorPods {
         try {
           yield* task;
         } catch (error) {
-          if (!(error instanceof ApiError || error instanceof NetworkError)) throw error;
+          if (!isRequestError(error)) throw error;
         } finally {
           busy.delete(key);
         }
@@ -88,7 +88,7 @@ export class MirrorPods {
       spec: pod.spec,
     };
     try {
-      const made = yield* client.create<Pod>(podsRef, mirror.metadata.namespace ?? 'default', mirror);
+      const made = yield* client.create<Pod>(refs.pods, mirror.metadata.namespace ?? 'default', mirror);
       this.#kubelet.host.trace.emit<KubeletEvent>({ type: 'kubelet.mirror-created', pod: podKey(pod), uid: made.metadata.uid ?? '' });
     } catch (error) {
       if (!isAlreadyExists(error)) throw error;
@@ -98,15 +98,14 @@ export class MirrorPods {
   *#remove(mirror: Pod): Task<void> {
     const { client } = this.#kubelet;
     if (client === undefined) return;
-    try {
-      yield* client.delete(podsRef, mirror.metadata.namespace ?? 'default', mirror.metadata.name, {
+    yield* ignoring(
+      isNotFound,
+      client.delete(refs.pods, mirror.metadata.namespace ?? 'default', mirror.metadata.name, {
         kind: 'DeleteOptions',
         apiVersion: 'v1',
         gracePeriodSeconds: 0,
         ...(mirror.metadata.uid === undefined ? {} : { preconditions: { uid: mirror.metadata.uid } }),
-      });
-    } catch (error) {
-      if (!isNotFound(error)) throw error;
-    }
+      }),
+    );
   }
 }

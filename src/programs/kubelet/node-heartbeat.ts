@@ -2,22 +2,16 @@
 import { merged } from '../../api/meta/merged.ts';
 import type { Lease } from '../../api/generated/coordination-v1.ts';
 import type { Node, NodeStatus } from '../../api/generated/core-v1.ts';
+import { refs, strategicPatch } from '../../client/resources.ts';
 import type { PrivilegedHost } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
 import { formatMicroTime } from '../../api/meta/time.ts';
-import { ApiError, isAlreadyExists, isConflict, isNotFound } from '../../client/api-error.ts';
-import type { ResourceRef } from '../../client/contract.ts';
-import { NetworkError } from '../../kernel/network/network-error.ts';
+import { isAlreadyExists, isConflict, isNotFound, isRequestError } from '../../client/api-error.ts';
 import type { KubeletEvent } from './events.ts';
 import type { Kubelet } from './kubelet.ts';
 import { computeNodeStatus, hasNodeChanged, initialNode, type NodeFacts } from './node-status.ts';
 import { diffStatus } from './status-patch.ts';
 import { sameJson } from '../../api/meta/equality.ts';
-
-export const nodesRef: ResourceRef = { group: '', version: 'v1', resource: 'nodes' };
-const leasesRef: ResourceRef = { group: 'coordination.k8s.io', version: 'v1', resource: 'leases' };
-
-const isRefusal = (error: unknown): error is Error => error instanceof ApiError || error instanceof NetworkError;
 
 export class NodeHeartbeat {
   readonly #kubelet: Kubelet;
@@ -88,7 +82,7 @@ export class NodeHeartbeat {
         yield* this.#syncStatus();
         this.#isLost = false;
       } catch (error) {
-        if (!isRefusal(error)) throw error;
+        if (!isRequestError(error)) throw error;
         if (!this.#isLost) this.#host.trace.emit<KubeletEvent>({ type: 'kubelet.api-lost', message: error.message });
         this.#isLost = true;
         if (!this.#isRegistered) {
@@ -112,7 +106,7 @@ export class NodeHeartbeat {
     yield* this.#kubelet.images.refresh();
     const node = initialNode(this.facts());
     try {
-      if (config.registerNode) yield* client.create(nodesRef, '', node);
+      if (config.registerNode) yield* client.create(refs.nodes, '', node);
     } catch (error) {
       if (!isAlreadyExists(error)) throw error;
       yield* this.#reconcileLabels(node);
@@ -130,19 +124,19 @@ export class NodeHeartbeat {
   *#reconcileLabels(wanted: Node): Task<void> {
     const { client, config } = this.#kubelet;
     if (client === undefined) return;
-    const existing = yield* client.get<Node>(nodesRef, '', config.nodeName);
+    const existing = yield* client.get<Node>(refs.nodes, '', config.nodeName);
     const labels = wanted.metadata.labels ?? {};
     const isRight = Object.entries(labels).every(([key, value]) => existing.metadata.labels?.[key] === value);
     const before = (existing.status?.nodeInfo as { bootID?: string } | undefined)?.bootID;
     if (before !== undefined && before !== '' && before !== this.#kubelet.bootId)
       this.#kubelet.recordNode('Warning', 'Rebooted', `Node ${config.nodeName} has been rebooted, boot id: ${this.#kubelet.bootId}`);
-    if (!isRight) yield* client.patch(nodesRef, '', config.nodeName, 'application/strategic-merge-patch+json', { metadata: { labels } });
+    if (!isRight) yield* client.patch(refs.nodes, '', config.nodeName, strategicPatch, { metadata: { labels } });
   }
 
   *#syncStatus(): Task<void> {
     const { client, config } = this.#kubelet;
     if (client === undefined) return;
-    const node = this.#kubelet.node() ?? (yield* client.get<Node>(nodesRef, '', config.nodeName));
+    const node = this.#kubelet.node() ?? (yield* client.get<Node>(refs.nodes, '', config.nodeName));
     this.#noteSchedulable(node.spec?.unschedulable !== true);
     const next = computeNodeStatus(this.facts(), node.status);
     const nowMs = this.#host.clock.nowMs();
@@ -153,10 +147,10 @@ export class NodeHeartbeat {
     // Never delete status fields: those that the kubelet does not set belong to other components.
     for (const key of Object.keys(patch)) if (patch[key] === null) delete patch[key];
     yield* client.patch(
-      nodesRef,
+      refs.nodes,
       '',
       config.nodeName,
-      'application/strategic-merge-patch+json',
+      strategicPatch,
       { status: patch },
       { subresource: 'status', query: { timeout: '10s' }, timeoutMs: 10_000 },
     );
@@ -205,7 +199,7 @@ export class NodeHeartbeat {
           yield* this.#renew();
           break;
         } catch (error) {
-          if (!isRefusal(error)) throw error;
+          if (!isRequestError(error)) throw error;
           if (isConflict(error) || isNotFound(error)) this.#lease = undefined;
           else yield* this.#host.clock.sleep(1000);
         }
@@ -231,11 +225,11 @@ export class NodeHeartbeat {
     };
     if (this.#lease === undefined) {
       try {
-        this.#lease = yield* client.get<Lease>(leasesRef, 'kube-node-lease', config.nodeName, options);
+        this.#lease = yield* client.get<Lease>(refs.leases, 'kube-node-lease', config.nodeName, options);
       } catch (error) {
         if (!isNotFound(error)) throw error;
         this.#lease = yield* client.create<Lease>(
-          leasesRef,
+          refs.leases,
           'kube-node-lease',
           {
             apiVersion: 'coordination.k8s.io/v1',
@@ -249,7 +243,7 @@ export class NodeHeartbeat {
       }
     }
     this.#lease = yield* client.update<Lease>(
-      leasesRef,
+      refs.leases,
       'kube-node-lease',
       { ...this.#lease, metadata: merged(owner, this.#lease.metadata), spec: { ...this.#lease.spec, ...spec } },
       options,

@@ -2,16 +2,13 @@
 import type { TokenRequest } from '../../api/generated/authentication-v1.ts';
 import type { DownwardAPIVolumeFile, KeyToPath, Pod, Volume } from '../../api/generated/core-v1.ts';
 import { parseTime } from '../../api/meta/time.ts';
-import { ApiError } from '../../client/api-error.ts';
-import type { ResourceRef } from '../../client/contract.ts';
+import { isRequestError } from '../../client/api-error.ts';
+import { refs } from '../../client/resources.ts';
 import type { PrivilegedHost } from '../../kernel/host.ts';
-import { NetworkError } from '../../kernel/network/network-error.ts';
 import type { Task } from '../../kernel/task.ts';
 import { podField, resourceField } from './env.ts';
 import type { Kubelet } from './kubelet.ts';
 import type { VolumeSource } from './types.ts';
-
-const serviceAccountsRef: ResourceRef = { group: '', version: 'v1', resource: 'serviceaccounts' };
 
 /** A volume cannot be set up now. The message becomes a FailedMount event. */
 export class MountError extends Error {}
@@ -124,14 +121,14 @@ export class ProjectedFiles {
     try {
       reply = yield* client.subresource<TokenRequest>(
         'POST',
-        serviceAccountsRef,
+        refs.serviceAccounts,
         pod.metadata.namespace ?? 'default',
         account,
         'token',
         body,
       );
     } catch (error) {
-      if (error instanceof ApiError || error instanceof NetworkError) throw new MountError(`failed to fetch token: ${error.message}`);
+      if (isRequestError(error)) throw new MountError(`failed to fetch token: ${error.message}`);
       throw error;
     }
     const token = reply.status?.token ?? '';

@@ -1,7 +1,7 @@
 // The kubelet's server on port 10250: pods, logs, exec, attach, port-forward, metrics; for the API server and other authorized clients.
+import { isRequestError } from '../../client/api-error.ts';
 import type { Task } from '../../kernel/task.ts';
 import { formatNanoTime, parseTime } from '../../api/meta/time.ts';
-import { ApiError } from '../../client/api-error.ts';
 import { NetworkError } from '../../kernel/network/network-error.ts';
 import { type ContainerStatus, logText, type LogRecord } from '../../wire/cri.ts';
 import { answerFile } from '../../wire/file-server.ts';
@@ -129,7 +129,7 @@ function* authorize(kubelet: Kubelet, request: HttpRequest, peer: Peer): Task<Ht
     if (review.status?.allowed === true) return undefined;
     return text(403, `Forbidden (user=${user.name}, verb=${verb}, resource=nodes, subresource(s)=[${subresource}])`);
   } catch (error) {
-    if (error instanceof ApiError || error instanceof NetworkError) return text(500, `Authorization error: ${error.message}`);
+    if (isRequestError(error)) return text(500, `Authorization error: ${error.message}`);
     throw error;
   }
 }

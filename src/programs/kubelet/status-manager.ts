@@ -1,14 +1,12 @@
 // Carries pod statuses to the API server: one pod after the other, each as a GET and a strategic merge patch of what differs; deletes pods
 // that have ended.
 import type { Pod, PodStatus } from '../../api/generated/core-v1.ts';
+import { refs, strategicPatch } from '../../client/resources.ts';
 import type { Mailbox, PrivilegedHost } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
-import { isNotFound, ApiError } from '../../client/api-error.ts';
-import type { ApiClient, ResourceRef } from '../../client/contract.ts';
-import { NetworkError } from '../../kernel/network/network-error.ts';
+import { isNotFound, isRequestError } from '../../client/api-error.ts';
+import type { ApiClient } from '../../client/contract.ts';
 import { diffStatus } from './status-patch.ts';
-
-export const podsRef: ResourceRef = { group: '', version: 'v1', resource: 'pods' };
 
 interface Entry {
   readonly namespace: string;
@@ -142,7 +140,7 @@ export class StatusManager {
       try {
         yield* this.#sync(client, uid, entry, entry.apiUid);
       } catch (error) {
-        if (!(error instanceof ApiError || error instanceof NetworkError)) throw error;
+        if (!isRequestError(error)) throw error;
         this.#retryLater(uid, entry);
       }
     }
@@ -167,7 +165,7 @@ export class StatusManager {
     if (entry.version === entry.sentVersion && !entry.isFinished) return;
     let pod: Pod;
     try {
-      pod = yield* client.get<Pod>(podsRef, entry.namespace, entry.name);
+      pod = yield* client.get<Pod>(refs.pods, entry.namespace, entry.name);
     } catch (error) {
       if (!isNotFound(error)) throw error;
       // The pod is deleted. The pod worker learns that from the watch.
@@ -183,17 +181,17 @@ export class StatusManager {
     const patch = diffStatus(pod.status, wanted);
     if (patch !== undefined && version !== entry.sentVersion) {
       pod = yield* client.patch<Pod>(
-        podsRef,
+        refs.pods,
         entry.namespace,
         entry.name,
-        'application/strategic-merge-patch+json',
+        strategicPatch,
         { metadata: { uid: apiUid }, status: patch },
         { subresource: 'status' },
       );
     }
     entry.sentVersion = version;
     if (!entry.isFinished || pod.metadata.deletionTimestamp === undefined || entry.version !== version) return;
-    yield* client.delete(podsRef, entry.namespace, entry.name, {
+    yield* client.delete(refs.pods, entry.namespace, entry.name, {
       kind: 'DeleteOptions',
       apiVersion: 'v1',
       gracePeriodSeconds: 0,

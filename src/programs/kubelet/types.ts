@@ -1,5 +1,6 @@
 // The kubelet's annotations and small questions about pods.
 import type { Container, LifecycleHandler, Pod, PodStatus, Probe, Volume, VolumeProjection } from '../../api/generated/core-v1.ts';
+import { mirrorAnnotation } from '../../api/meta/well-known.ts';
 
 /** The action of a lifecycle hook or of a probe. */
 export type Handler = LifecycleHandler & Pick<Probe, 'grpc'>;
@@ -7,7 +8,6 @@ export type Handler = LifecycleHandler & Pick<Probe, 'grpc'>;
 export type VolumeSource = VolumeProjection & Pick<Volume, 'configMap' | 'secret' | 'downwardAPI'>;
 export type PodPhase = NonNullable<PodStatus['phase']>;
 
-export const mirrorAnnotation = 'kubernetes.io/config.mirror';
 export const hashAnnotation = 'kubernetes.io/config.hash';
 export const sourceAnnotation = 'kubernetes.io/config.source';
 export const seenAnnotation = 'kubernetes.io/config.seen';

@@ -2,11 +2,10 @@
 import type { Container, Pod, Volume, PersistentVolume, PersistentVolumeClaim } from '../../api/generated/core-v1.ts';
 import { definedFields } from '../../api/meta/defined-fields.ts';
 import { wholeValue } from '../../api/meta/quantity.ts';
+import { isRequestError } from '../../client/api-error.ts';
+import { refs } from '../../client/resources.ts';
 import type { PrivilegedHost } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
-import { ApiError } from '../../client/api-error.ts';
-import type { ResourceRef } from '../../client/contract.ts';
-import { NetworkError } from '../../kernel/network/network-error.ts';
 import type { ContainerConfig, Mount } from '../../wire/cri.ts';
 import { ConfigError, expand } from './env.ts';
 import type { KubeletEvent } from './events.ts';
@@ -17,9 +16,6 @@ import { MountError, ProjectedFiles } from './projected-files.ts';
 import { podKey } from './types.ts';
 import { uniqueVolumeName } from '../../api/storage/csi-names.ts';
 import { waitForAttach } from './attached-volumes.ts';
-
-const claimsRef: ResourceRef = { group: '', version: 'v1', resource: 'persistentvolumeclaims' };
-const persistentRef: ResourceRef = { group: '', version: 'v1', resource: 'persistentvolumes' };
 
 export const podFolder = (uid: string): string => `/var/lib/kubelet/pods/${uid}`;
 
@@ -68,7 +64,7 @@ export class PodVolumes {
         try {
           this.#folders.set(volume.name, yield* this.#mountOne(pod, volume));
         } catch (error) {
-          if (error instanceof MountError || error instanceof ApiError || error instanceof NetworkError)
+          if (error instanceof MountError || isRequestError(error))
             throw new MountError(`MountVolume.SetUp failed for volume "${volume.name}" : ${error.message}`);
           throw error;
         }
@@ -241,11 +237,11 @@ export class PodVolumes {
   *#mountClaim(pod: Pod, claimName: string): Task<string> {
     const { client } = this.#kubelet;
     if (client === undefined) throw new MountError('persistent volume claims need an API server');
-    const claim = yield* client.get<PersistentVolumeClaim>(claimsRef, pod.metadata.namespace ?? 'default', claimName);
+    const claim = yield* client.get<PersistentVolumeClaim>(refs.claims, pod.metadata.namespace ?? 'default', claimName);
     const volumeName = claim.spec?.volumeName;
     if (volumeName === undefined || claim.status?.phase !== 'Bound')
       throw new MountError(`PVC ${pod.metadata.namespace ?? 'default'}/${claimName} is not bound`);
-    const volume = yield* client.get<PersistentVolume>(persistentRef, '', volumeName);
+    const volume = yield* client.get<PersistentVolume>(refs.volumes, '', volumeName);
     if (volume.spec.csi !== undefined) {
       this.inUse = [...new Set([...this.inUse, uniqueVolumeName(volume.spec.csi)])];
       const folder = yield* waitForAttach(this.#kubelet, volume.spec.csi);

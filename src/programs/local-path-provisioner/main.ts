@@ -1,32 +1,25 @@
-// local-path-provisioner: makes volumes of folders on nodes. See README.md of this folder.
+// local-path-provisioner: gives each claim of its StorageClass a folder on a node, created and removed by a helper pod.
 import { selectedNode, classNameOf } from '../../api/core/volume-match.ts';
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../api/generated/core-v1.ts';
 import type { StorageClass } from '../../api/generated/storage-v1.ts';
 import { wholeValue } from '../../api/meta/quantity.ts';
 import { formatTime } from '../../api/meta/time.ts';
+import { provisionedByAnnotation } from '../../api/meta/well-known.ts';
 import { tryParseYaml } from '../../api/yaml/parse-yaml.ts';
-import { ApiError, isAlreadyExists, isNotFound } from '../../client/api-error.ts';
-import type { ApiClient, ResourceRef } from '../../client/contract.ts';
-import { RetryError, startController } from '../../client/controller.ts';
+import { ApiError, ignoring, isAlreadyExists, isNotFound } from '../../client/api-error.ts';
+import type { ApiClient } from '../../client/contract.ts';
+import { RetryError, runController } from '../../client/controller.ts';
 import { createEventRecorder } from '../../client/event-recorder.ts';
 import { parseFlags } from '../../client/flags.ts';
-import { startInformer, waitForSync } from '../../client/informer.ts';
+import { startInformer } from '../../client/informer.ts';
 import { loadInClusterConfig } from '../../client/kubeconfig.ts';
+import { refs } from '../../client/resources.ts';
 import { createApiClient } from '../../client/rest-client.ts';
 import { createWorkQueue } from '../../client/work-queue.ts';
 import type { Host, Program } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { LocalPathProvisionerEvent } from './events.ts';
 
-const core = (resource: string): ResourceRef => ({ group: '', version: 'v1', resource });
-const refs = {
-  claims: core('persistentvolumeclaims'),
-  volumes: core('persistentvolumes'),
-  pods: core('pods'),
-  nodes: core('nodes'),
-  classes: { group: 'storage.k8s.io', version: 'v1', resource: 'storageclasses' },
-};
-const provisionedBy = 'pv.kubernetes.io/provisioned-by';
 const provisionerAnnotation = 'volume.kubernetes.io/storage-provisioner';
 /** How long a helper pod may take. */
 const timeoutMs = 120_000;
@@ -48,6 +41,14 @@ export const localPathProvisioner: Program = {
     return 0;
   },
 };
+
+interface Folder {
+  readonly volume: string;
+  readonly path: string;
+  readonly node: string;
+  readonly volumeMode: string;
+  readonly bytes: number;
+}
 
 class Provisioner {
   private readonly client: ApiClient;
@@ -83,9 +84,7 @@ class Provisioner {
     volumes.onChange(({ type, object }) => {
       if (type !== 'delete') queue.add(`volume/${object.metadata.name}`);
     });
-    yield* waitForSync(claims, volumes);
-    this.log('Provisioner started');
-    const tell = (claim: PersistentVolumeClaim, type: 'Normal' | 'Warning', reason: string, message: string): void =>
+    const recordEvent = (claim: PersistentVolumeClaim, type: 'Normal' | 'Warning', reason: string, message: string): void =>
       recorder.event({ ...claim, apiVersion: 'v1', kind: 'PersistentVolumeClaim' }, type, reason, message);
     const provision = this.provision.bind(this);
     const remove = this.remove.bind(this);
@@ -110,7 +109,7 @@ class Provisioner {
         claim.metadata.annotations?.[provisionerAnnotation] === undefined
       )
         return;
-      const storageClass = yield* client.get<StorageClass>(refs.classes, '', storageClassName);
+      const storageClass = yield* client.get<StorageClass>(refs.storageClasses, '', storageClassName);
       const node = claim.metadata.annotations[selectedNode];
       // A claim that waits for its first consumer has no node yet.
       if (
@@ -120,18 +119,26 @@ class Provisioner {
         return;
       const volume = `pvc-${claim.metadata.uid ?? ''}`;
       if (volumes.get(volume) !== undefined) return;
-      tell(claim, 'Normal', 'Provisioning', `External provisioner is provisioning volume for claim "${name}"`);
+      recordEvent(claim, 'Normal', 'Provisioning', `External provisioner is provisioning volume for claim "${name}"`);
       try {
         yield* provision(volume, claim, storageClass, node);
       } catch (error) {
         if (!(error instanceof RetryError) && !(error instanceof ApiError)) throw error;
         const message = `failed to provision volume with StorageClass "${storageClassName}": ${error.message}`;
-        tell(claim, 'Warning', 'ProvisioningFailed', message);
+        recordEvent(claim, 'Warning', 'ProvisioningFailed', message);
         throw new RetryError(message);
       }
-      tell(claim, 'Normal', 'ProvisioningSucceeded', `Successfully provisioned volume ${volume}`);
+      recordEvent(claim, 'Normal', 'ProvisioningSucceeded', `Successfully provisioned volume ${volume}`);
     }
-    startController(host, { name: 'provisioner', queue, workers: 4, reconcile, onError: (key, error) => failed(key, error.message) });
+    yield* runController(host, {
+      name: 'provisioner',
+      watches: [claims, volumes],
+      queue,
+      workers: 4,
+      reconcile,
+      onStart: () => this.log('Provisioner started'),
+      onError: (key, error) => failed(key, error.message),
+    });
   }
 
   private *provision(name: string, claim: PersistentVolumeClaim, storageClass: StorageClass, node: string | undefined): Task<void> {
@@ -143,12 +150,12 @@ class Provisioner {
     const { namespace = '', name: claimName, uid = '', resourceVersion = '' } = claim.metadata;
     const path = `${this.folderOn(node)}/${[name, namespace, claimName].join('_')}`;
     const storage = resources?.requests?.['storage'] ?? '0';
-    yield* this.help('create', 'setup', { volume: name, path, node, volumeMode, bytes: wholeValue(storage) });
+    yield* this.runHelperPod('create', 'setup', { volume: name, path, node, volumeMode, bytes: wholeValue(storage) });
     const hostname = (yield* this.client.get(refs.nodes, '', node)).metadata.labels?.['kubernetes.io/hostname'] ?? node;
     const volume: PersistentVolume = {
       apiVersion: 'v1',
       kind: 'PersistentVolume',
-      metadata: { name, annotations: { 'local.path.provisioner/selected-node': node, [provisionedBy]: this.name } },
+      metadata: { name, annotations: { 'local.path.provisioner/selected-node': node, [provisionedByAnnotation]: this.name } },
       spec: {
         persistentVolumeReclaimPolicy: storageClass.reclaimPolicy ?? 'Delete',
         storageClassName: storageClass.metadata.name,
@@ -173,7 +180,7 @@ class Provisioner {
       status?.phase !== 'Released' ||
       spec.persistentVolumeReclaimPolicy !== 'Delete' ||
       metadata.deletionTimestamp !== undefined ||
-      metadata.annotations?.[provisionedBy] !== this.name
+      metadata.annotations?.[provisionedByAnnotation] !== this.name
     )
       return;
     const { name } = metadata;
@@ -182,18 +189,14 @@ class Provisioner {
       spec.nodeAffinity?.required?.nodeSelectorTerms[0]?.matchExpressions?.[0]?.values?.[0] ??
       '';
     const path = spec.hostPath?.path ?? '';
-    yield* this.help('delete', 'teardown', {
+    yield* this.runHelperPod('delete', 'teardown', {
       volume: name,
       path,
       node,
       volumeMode: spec.volumeMode ?? 'Filesystem',
       bytes: wholeValue(spec.capacity?.['storage']),
     });
-    try {
-      yield* this.client.delete(refs.volumes, '', name);
-    } catch (error) {
-      if (!isNotFound(error)) throw error;
-    }
+    yield* ignoring(isNotFound, this.client.delete(refs.volumes, '', name));
     this.log(`Deleted volume ${name} on ${node}:${path}`);
     this.host.trace.emit<LocalPathProvisionerEvent>({ type: 'local-path.deleted', volume: name, node, path });
   }
@@ -211,18 +214,8 @@ class Provisioner {
     return path;
   }
 
-  /** Runs a script of the configuration in a pod on the node, to its end. */
-  private *help(
-    action: string,
-    script: string,
-    {
-      volume,
-      path,
-      node,
-      volumeMode,
-      bytes,
-    }: { readonly volume: string; readonly path: string; readonly node: string; readonly volumeMode: string; readonly bytes: number },
-  ): Task<void> {
+  /** Runs one of the configured scripts in a pod on the node, and waits until it has succeeded. */
+  private *runHelperPod(action: string, script: string, { volume, path, node, volumeMode, bytes }: Folder): Task<void> {
     const { client, namespace, host } = this;
     const template = tryParseYaml(host.disk.readText(`${this.configFile.slice(0, this.configFile.lastIndexOf('/'))}/helperPod.yaml`) ?? '')
       .value as unknown as Pod | null;
@@ -274,11 +267,7 @@ class Provisioner {
       },
     } as unknown as Pod;
     this.log(`create the helper pod ${name} into ${namespace}`);
-    try {
-      yield* client.create(refs.pods, namespace, pod);
-    } catch (error) {
-      if (!isAlreadyExists(error)) throw error;
-    }
+    yield* ignoring(isAlreadyExists, client.create(refs.pods, namespace, pod));
     try {
       const untilMs = host.clock.nowMs() + timeoutMs;
       while ((yield* client.get<Pod>(refs.pods, namespace, name)).status?.phase !== 'Succeeded') {

@@ -1,17 +1,18 @@
 // MetalLB's controller: gives services of type LoadBalancer an address of a pool, and maintains the secrets for its speakers and webhooks.
 import type { WebhookConfiguration } from '../../api/admissionregistration/types.ts';
-import type { Service } from '../../api/generated/core-v1.ts';
+import type { Secret, Service } from '../../api/generated/core-v1.ts';
 import { encodeBase64 } from '../../api/meta/base64.ts';
 import type { ApiObject } from '../../api/meta/object.ts';
 import { formatTime } from '../../api/meta/time.ts';
-import { ApiError } from '../../client/api-error.ts';
+import { ApiError, isRequestError } from '../../client/api-error.ts';
 import type { ApiClient } from '../../client/contract.ts';
+import { runController } from '../../client/controller.ts';
 import { createEventRecorder } from '../../client/event-recorder.ts';
-import { startInformer, type RunningInformer, waitForSync } from '../../client/informer.ts';
+import { startInformer, type RunningInformer } from '../../client/informer.ts';
 import { loadInClusterConfig } from '../../client/kubeconfig.ts';
+import { refs } from '../../client/resources.ts';
 import { createApiClient } from '../../client/rest-client.ts';
 import type { Host, Program } from '../../kernel/host.ts';
-import { NetworkError } from '../../kernel/network/network-error.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { HttpRequest, HttpResponse } from '../../wire/http.ts';
 import { serveHttp } from '../../wire/http-server.ts';
@@ -21,12 +22,11 @@ import { serveTasks } from '../images/http-app.ts';
 import { imageProgram } from '../images/image-content.ts';
 import { allocate, type IpAddressPool, parseRange, poolOf } from './pools.ts';
 
-export const core = (resource: string) => ({ group: '', version: 'v1', resource });
 export const metallb = (resource: string) => ({ group: 'metallb.io', version: 'v1beta1', resource });
 export const addressOf = (service: Service): string | undefined => service.status?.loadBalancer?.ingress?.[0]?.ip;
 const fromPool = 'metallb.io/ip-allocated-from-pool';
 
-/** Its log is JSON, a line for each thing done. */
+/** Writes one line of MetalLB's JSON log. */
 export function logJson(host: Host, level: string, message: string, values: Readonly<Record<string, string>> = {}): void {
   const shown = Object.entries(values).map(([name, value]) => `,${JSON.stringify(name)}:${JSON.stringify(value)}`);
   host.output.write(
@@ -35,7 +35,7 @@ export function logJson(host: Host, level: string, message: string, values: Read
   );
 }
 
-/** Liveness and readiness where both programs answer them, and figures at the port that a flag names. */
+/** Serves the health checks and an empty /metrics, on the fixed health port and on `--port`. */
 export function* serveHealth(host: Host, args: readonly string[]): Task<number> {
   const port = Number(/--port=(\d+)/.exec(args.join(' '))?.[1] ?? 7472);
   return yield* serveTasks(host, [17472, port], function* ({ path }) {
@@ -57,7 +57,7 @@ class Controller {
     this.#host = host;
     this.#namespace = namespace;
     this.#client = createApiClient(host, { server, tls, tokenFile, userAgent: 'metallb-controller' });
-    this.#services = startInformer<Service>(host, this.#client, core('services'));
+    this.#services = startInformer<Service>(host, this.#client, refs.services);
     this.#pools = startInformer<IpAddressPool & ApiObject>(host, this.#client, metallb('ipaddresspools'), { namespace });
     const recorder = createEventRecorder(host, this.#client, { component: 'metallb-controller' });
     this.#recordEvent = (service, type, reason, message) =>
@@ -75,16 +75,13 @@ class Controller {
       'webhook',
       serveHttp(host, listener, (request) => this.#review(request), { tls: { own: identity.own } }),
     );
-    yield* waitForSync(this.#services, this.#pools);
-    const changed = host.tasks.mailbox<true>();
-    this.#services.onChange(() => changed.put(true));
-    this.#pools.onChange(() => changed.put(true));
     const failed = new Map<string, string>();
-    for (;;) {
-      while (changed.poll() !== undefined);
-      for (const service of this.#services.list()) yield* this.#keepTrying(() => this.#assign(service, failed));
-      yield* changed.take();
-    }
+    yield* runController(host, { name: 'metallb', watches: [this.#services, this.#pools], reconcile: () => this.#assignAll(failed) });
+  }
+
+  /** `failed` holds each Service's last problem, so that it is reported once. */
+  *#assignAll(failed: Map<string, string>): Task<void> {
+    for (const service of this.#services.list()) yield* this.#keepTrying(() => this.#assign(service, failed));
   }
 
   *#keepTrying(work: () => Task<void>): Task<void> {
@@ -92,7 +89,7 @@ class Controller {
       try {
         return yield* work();
       } catch (error) {
-        if (!(error instanceof ApiError) && !(error instanceof NetworkError)) throw error;
+        if (!isRequestError(error)) throw error;
         logJson(this.#host, 'error', error.message);
         // A conflict is settled by the change that caused it.
         if (error instanceof ApiError && (error.code === 409 || error.code === 404)) return;
@@ -105,16 +102,16 @@ class Controller {
   *#shareSecret(): Task<void> {
     const name = this.#host.env['METALLB_ML_SECRET_NAME'];
     if (name === undefined) return;
-    const { items } = yield* this.#client.list(core('secrets'), this.#namespace);
+    const { items } = yield* this.#client.list(refs.secrets, this.#namespace);
     if (items.some(({ metadata }) => metadata.name === name)) return;
     const data = { secretkey: encodeBase64(this.#host.random.hex(128)) };
-    const secret: ApiObject & { readonly data: object } = {
+    const secret: Secret = {
       apiVersion: 'v1',
       kind: 'Secret',
       metadata: { name, namespace: this.#namespace },
       data,
     };
-    yield* this.#client.create(core('secrets'), this.#namespace, secret);
+    yield* this.#client.create(refs.secrets, this.#namespace, secret);
   }
 
   #makeIdentity(): { readonly authority: KeyPair; readonly own: KeyPair } {
@@ -176,7 +173,7 @@ class Controller {
       return;
     }
     failed.delete(key);
-    yield* this.#client.updateStatus<Service>(core('services'), namespace, {
+    yield* this.#client.updateStatus<Service>(refs.services, namespace, {
       ...service,
       metadata: { ...service.metadata, annotations: { ...annotations, [fromPool]: found.pool } },
       status: { ...service.status, loadBalancer: { ingress: [{ ip: found.address }] } },

@@ -2,15 +2,18 @@
 // node.
 import type { Service, Node } from '../../api/generated/core-v1.ts';
 import type { EndpointSlice } from '../../api/generated/discovery-v1.ts';
+import { isConditionTrue } from '../../api/meta/conditions.ts';
 import type { ApiObject } from '../../api/meta/object.ts';
+import { runController } from '../../client/controller.ts';
 import { createEventRecorder } from '../../client/event-recorder.ts';
-import { startInformer, waitForSync } from '../../client/informer.ts';
+import { startInformer } from '../../client/informer.ts';
 import { loadInClusterConfig } from '../../client/kubeconfig.ts';
+import { refs } from '../../client/resources.ts';
 import { createApiClient } from '../../client/rest-client.ts';
 import type { Host, Program } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
 import { imageProgram } from '../images/image-content.ts';
-import { addressOf, core, logJson, metallb, serveHealth } from './controller.ts';
+import { addressOf, logJson, metallb, serveHealth } from './controller.ts';
 import { type IpAddressPool, poolOf } from './pools.ts';
 
 interface Advertisement extends ApiObject {
@@ -29,21 +32,15 @@ function* announce(host: Host): Task<void> {
   const own = host.env['METALLB_NODE_NAME'] ?? host.hostname;
   const client = createApiClient(host, { server, tls, tokenFile, userAgent: 'metallb-speaker' });
   const recorder = createEventRecorder(host, client, { component: 'metallb-speaker' });
-  const services = startInformer<Service>(host, client, core('services'));
-  const nodes = startInformer<Node>(host, client, core('nodes'));
-  const slices = startInformer<EndpointSlice>(host, client, { group: 'discovery.k8s.io', version: 'v1', resource: 'endpointslices' });
+  const services = startInformer<Service>(host, client, refs.services);
+  const nodes = startInformer<Node>(host, client, refs.nodes);
+  const slices = startInformer<EndpointSlice>(host, client, refs.endpointSlices);
   const pools = startInformer<IpAddressPool & ApiObject>(host, client, metallb('ipaddresspools'), { namespace });
   const advertisements = startInformer<Advertisement>(host, client, metallb('l2advertisements'), { namespace });
-  const changed = host.tasks.mailbox<true>();
-  const informers = [services, nodes, slices, pools, advertisements] as const;
-  yield* waitForSync(...informers);
-  for (const informer of informers) informer.onChange(() => changed.put(true));
 
   /** Nodes where packets for the service can be answered. */
   const candidates = ({ metadata, spec }: Service): readonly string[] => {
-    const up = nodes
-      .list()
-      .filter(({ status }) => status?.conditions?.some(({ type, status: is }) => type === 'Ready' && is === 'True') === true);
+    const up = nodes.list().filter(({ status }) => isConditionTrue(status?.conditions, 'Ready'));
     const serviceEndpoints = slices
       .list(metadata.namespace)
       .filter(({ metadata: { labels } }) => labels?.['kubernetes.io/service-name'] === metadata.name);
@@ -54,8 +51,7 @@ function* announce(host: Host): Task<void> {
   };
 
   let announced = new Map<string, Service>();
-  for (;;) {
-    while (changed.poll() !== undefined);
+  function* reconcile(): Task<void> {
     const next = new Map<string, Service>();
     for (const service of services.list()) {
       const address = service.spec.type === 'LoadBalancer' ? addressOf(service) : undefined;
@@ -85,8 +81,8 @@ function* announce(host: Host): Task<void> {
       );
     }
     announced = next;
-    yield* changed.take();
   }
+  yield* runController(host, { name: 'speaker', watches: [services, nodes, slices, pools, advertisements], reconcile });
 }
 
 export const speaker: Program = {

@@ -1,13 +1,13 @@
 // metrics-server: scrapes kubelets and serves their metrics as metrics.k8s.io. See README.md of this folder.
 import type { Pod, Node } from '../../api/generated/core-v1.ts';
-import { ApiError } from '../../client/api-error.ts';
+import { isRequestError } from '../../client/api-error.ts';
 import { DelegatedAccess } from '../../client/delegated-access.ts';
 import { startInformer, waitForSync } from '../../client/informer.ts';
 import { loadInClusterConfig } from '../../client/kubeconfig.ts';
 import { klog } from '../../client/klog.ts';
+import { refs } from '../../client/resources.ts';
 import { createApiClient } from '../../client/rest-client.ts';
 import type { Host, Program } from '../../kernel/host.ts';
-import { NetworkError } from '../../kernel/network/network-error.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { HttpRequest, HttpResponse } from '../../wire/http.ts';
 import { type Peer, serveHttp } from '../../wire/http-server.ts';
@@ -64,8 +64,8 @@ class Server {
     const access = new DelegatedAccess(host, client);
     yield* this.waitForFrontProxyCa(access);
     const onError = (message: string): void => klog(host, 'E', 'reflector.go:205', 'Failed to watch', { err: message });
-    const nodes = startInformer<Node>(host, client, { group: '', version: 'v1', resource: 'nodes' }, { onError });
-    const pods = startInformer<Pod>(host, client, { group: '', version: 'v1', resource: 'pods' }, { onError });
+    const nodes = startInformer<Node>(host, client, refs.nodes, { onError });
+    const pods = startInformer<Pod>(host, client, refs.pods, { onError });
     yield* waitForSync(nodes, pods);
     const loadTrust = () => (flags.certificateAuthority === '' ? tls.trust : loadCertificates(host, flags.certificateAuthority));
     const trust = flags.insecureTls ? undefined : loadTrust();
@@ -87,7 +87,7 @@ class Server {
       try {
         return yield* access.learn();
       } catch (error) {
-        if (!(error instanceof ApiError) && !(error instanceof NetworkError)) throw error;
+        if (!isRequestError(error)) throw error;
         klog(
           this.host,
           'W',

@@ -5,6 +5,7 @@ import type { ApiClient, Informer } from '../../client/contract.ts';
 import { klog } from '../../client/klog.ts';
 import type { ApiObject } from '../../api/meta/object.ts';
 import { fischersPrefix, type Fischer } from '../../api/wardle/fischer.ts';
+import { refs } from '../../client/resources.ts';
 import type { Host } from '../../kernel/host.ts';
 import { NetworkError } from '../../kernel/network/network-error.ts';
 import type { Task } from '../../kernel/task.ts';
@@ -13,7 +14,6 @@ import { forbidden, internalError, namespaceTerminating } from '../kube-apiserve
 import type { WatchCaches } from '../kube-apiserver/storage/watch-caches.ts';
 import type { StoredObject, WatchCache } from '../kube-apiserver/storage/watch-cache.ts';
 
-const namespacesRef = { group: '', version: 'v1', resource: 'namespaces' };
 const readyMs = 10_000;
 
 export class WardleAdmission implements Admission {
@@ -27,7 +27,7 @@ export class WardleAdmission implements Admission {
     private readonly disabled: readonly string[],
   ) {
     this.fischers = watchCaches.cache(fischersPrefix);
-    this.namespaces = startInformer(host, client, namespacesRef, {
+    this.namespaces = startInformer(host, client, refs.namespaces, {
       onError: (err) => klog(host, 'E', 'reflector.go:127', 'Failed to watch *v1.Namespace', { err }),
     });
   }
@@ -49,7 +49,7 @@ export class WardleAdmission implements Admission {
   /** Reads a namespace that may be too new for the cache. Throws the API server's error. */
   private *ask(namespace: string): Task<ApiObject> {
     try {
-      return yield* this.client.get(namespacesRef, '', namespace);
+      return yield* this.client.get(refs.namespaces, '', namespace);
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error;
       throw internalError(error.message);

@@ -1,7 +1,6 @@
 // Takes the user from the aggregator's headers or a TokenReview, and delegates authorization to kube-apiserver.
-import { ApiError } from '../../client/api-error.ts';
+import { isRequestError } from '../../client/api-error.ts';
 import type { DelegatedAccess, User } from '../../client/delegated-access.ts';
-import { NetworkError } from '../../kernel/network/network-error.ts';
 import type { AccessControl } from '../kube-apiserver/stages/access-control.ts';
 
 /** Paths that need no authorization: --authorization-always-allow-paths. */
@@ -13,7 +12,7 @@ export const delegatedAccessControl = (access: DelegatedAccess): AccessControl =
       const user = yield* access.user(http, peer);
       return user === undefined ? { problem: 'invalid bearer token' } : { user };
     } catch (error) {
-      if (!(error instanceof ApiError) && !(error instanceof NetworkError)) throw error;
+      if (!isRequestError(error)) throw error;
       return { problem: error.message };
     }
   },

@@ -1,7 +1,7 @@
 // sample-apiserver: an API server behind the aggregator, for wardle.example.com. See README.md of this folder.
 import { flunderVersions } from '../../api/wardle/flunder.ts';
 import { fischerKind } from '../../api/wardle/fischer.ts';
-import { ApiError } from '../../client/api-error.ts';
+import { ApiError, isRequestError } from '../../client/api-error.ts';
 import { DelegatedAccess } from '../../client/delegated-access.ts';
 import { klog } from '../../client/klog.ts';
 import { loadInClusterConfig } from '../../client/kubeconfig.ts';
@@ -126,7 +126,7 @@ function* learn(host: Host, access: DelegatedAccess): Task<string | undefined> {
     yield* access.learn();
     return undefined;
   } catch (error) {
-    if (!(error instanceof ApiError) && !(error instanceof NetworkError)) throw error;
+    if (!isRequestError(error)) throw error;
     if (error instanceof ApiError && error.code === 403) {
       const fix =
         "Usually fixed by 'kubectl create rolebinding -n kube-system ROLEBINDING_NAME " +

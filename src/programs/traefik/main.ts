@@ -3,10 +3,12 @@ import type { Secret } from '../../api/generated/core-v1.ts';
 import type { ApiObject, Json } from '../../api/meta/object.ts';
 import { equal } from '../../api/meta/patch/values.ts';
 import { formatTime } from '../../api/meta/time.ts';
-import { attempt, connect, v1 } from '../../client/cloud-controller.ts';
+import { attempt, connect } from '../../client/cloud-controller.ts';
 import type { ApiClient } from '../../client/contract.ts';
+import { runController } from '../../client/controller.ts';
 import { type Flags, parseFlags } from '../../client/flags.ts';
-import { startInformer, waitForSync } from '../../client/informer.ts';
+import { startInformer } from '../../client/informer.ts';
+import { refs, v1 } from '../../client/resources.ts';
 import { issueDefaultCertificate, keyPairOf, ServiceProxy } from '../../client/service-proxy.ts';
 import type { Host, Program } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
@@ -63,8 +65,8 @@ class Controller {
       gateways: startInformer<Gateway>(host, client, v1('gateways', group), { onError }),
       routes: startInformer<HttpRoute>(host, client, v1('httproutes', group), { onError }),
       grants: startInformer<ReferenceGrant>(host, client, { group, version: 'v1beta1', resource: 'referencegrants' }, { onError }),
-      namespaces: startInformer(host, client, v1('namespaces'), { onError }),
-      secrets: startInformer<Secret>(host, client, v1('secrets'), { onError }),
+      namespaces: startInformer(host, client, refs.namespaces, { onError }),
+      secrets: startInformer<Secret>(host, client, refs.secrets, { onError }),
       services: this.#proxy.services,
     };
     this.#resources = { ...this.#informers, ports };
@@ -78,15 +80,7 @@ class Controller {
     this.#log('INF Starting provider *gateway.Provider');
     const fallback = issueDefaultCertificate(this.#host, 'TRAEFIK DEFAULT CERT');
     for (const port of new Set([...this.#resources.ports, pingPort])) this.#listen(port, fallback);
-    const informers = Object.values(this.#informers);
-    yield* waitForSync(...informers);
-    const changed = this.#host.tasks.mailbox<true>();
-    for (const informer of informers) informer.onChange(() => changed.put(true));
-    for (;;) {
-      while (changed.poll() !== undefined);
-      const isDone = yield* this.#writeStatuses();
-      yield* changed.take(isDone ? undefined : 5000);
-    }
+    yield* runController(this.#host, { name: 'traefik', watches: Object.values(this.#informers), reconcile: () => this.#writeStatuses() });
   }
 
   #listen(port: number, own: KeyPair): void {
@@ -145,8 +139,8 @@ class Controller {
     return filterResponse(choice, response);
   }
 
-  /** Writes every status that differs. Returns false if a write failed. */
-  *#writeStatuses(): Task<boolean> {
+  /** Writes every status that differs. Returns the delay for a retry if a write failed. */
+  *#writeStatuses(): Task<number | undefined> {
     const resources = this.#resources;
     const now = formatTime(this.#host.clock.wallMs());
     const key = ['namespace', 'name'].map((part) => this.#flags.get(`${provider}.statusaddress.service.${part}`)).join('/');
@@ -157,16 +151,16 @@ class Controller {
       ...ownGateways(resources).map((each) => ['gateways', each, computeGatewayStatus(resources, each, published, now)] as const),
       ...resources.routes.list().map((each) => ['httproutes', each, computeRouteStatus(resources, each, now)] as const),
     ];
-    let isDone = true;
+    let retryMs: number | undefined;
     for (const [resource, object, status] of wanted) {
       if (status === undefined || equal(object.status as Json, status as Json)) continue;
       const changed = { ...object, status };
       const problem = yield* attempt(this.#client.updateStatus<ApiObject>(v1(resource, group), object.metadata.namespace ?? '', changed));
       if (problem === undefined) continue;
       this.#log(`WRN Unable to update status: ${problem}`);
-      isDone = false;
+      retryMs = 5000;
     }
-    return isDone;
+    return retryMs;
   }
 }
 

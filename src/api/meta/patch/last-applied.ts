@@ -2,12 +2,11 @@
 // current.
 import { canonicalText } from '../hash.ts';
 import type { ApiObject, Json } from '../object.ts';
+import { lastAppliedAnnotation } from '../well-known.ts';
 import { FieldSet } from './field-set.ts';
 import type { PatchSchema } from './schema.ts';
 import { changedFields, fieldsOf, removedFields } from './typed.ts';
 import { isObject } from './values.ts';
-
-const annotation = 'kubectl.kubernetes.io/last-applied-configuration';
 
 function parsed(text: string): Json | undefined {
   try {
@@ -19,7 +18,7 @@ function parsed(text: string): Json | undefined {
 
 /** Fields that are as client-side apply left them. */
 export function appliedBefore(live: ApiObject, schema: PatchSchema | undefined): FieldSet {
-  const config = parsed(live.metadata.annotations?.[annotation] ?? '');
+  const config = parsed(live.metadata.annotations?.[lastAppliedAnnotation] ?? '');
   if (config === undefined || !isObject(config) || config['apiVersion'] !== live.apiVersion) return new FieldSet();
   const now = live as unknown as Json;
   return fieldsOf(config, schema)
@@ -30,9 +29,9 @@ export function appliedBefore(live: ApiObject, schema: PatchSchema | undefined):
 /** `sent` is the client's object, unmodified. */
 export function withLastApplied<T extends ApiObject>(object: T, sent: ApiObject): T {
   const { annotations } = object.metadata;
-  if (!annotations?.[annotation]) return object;
-  const { [annotation]: _, ...own } = sent.metadata.annotations ?? {};
+  if (!annotations?.[lastAppliedAnnotation]) return object;
+  const { [lastAppliedAnnotation]: _, ...own } = sent.metadata.annotations ?? {};
   const config = sent.metadata.annotations === undefined ? sent : { ...sent, metadata: { ...sent.metadata, annotations: own } };
   const text = canonicalText(config).replace(/[<>&]/g, (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`);
-  return { ...object, metadata: { ...object.metadata, annotations: { ...annotations, [annotation]: `${text}\n` } } };
+  return { ...object, metadata: { ...object.metadata, annotations: { ...annotations, [lastAppliedAnnotation]: `${text}\n` } } };
 }

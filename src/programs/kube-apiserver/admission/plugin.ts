@@ -1,5 +1,6 @@
 // The interface of an admission plugin, which may mutate or reject an object. Plugins run in the real server's order.
 import type { KindDeclaration } from '../../../api/contract.ts';
+import { mirrorAnnotation } from '../../../api/meta/well-known.ts';
 import type { Host } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
 import type { Config } from '../config.ts';
@@ -103,5 +104,4 @@ export type Fields = { readonly [field: string]: unknown };
 export const fieldsOf = (value: unknown): Fields => (typeof value === 'object' && value !== null ? (value as Fields) : {});
 export const specOf = (object: StoredObject | undefined): Fields => fieldsOf(object?.['spec']);
 export const withSpec = (object: StoredObject, spec: Fields): StoredObject => ({ ...object, spec: { ...specOf(object), ...spec } });
-export const mirrorAnnotation = 'kubernetes.io/config.mirror';
 export const isMirrorPod = (object: StoredObject): boolean => object.metadata.annotations?.[mirrorAnnotation] !== undefined;

@@ -1,6 +1,7 @@
 // Small plugins that complete a pod: Priority, DefaultTolerationSeconds, and those that mark nodes and volumes.
 import type { Toleration } from '../../../api/generated/core-v1.ts';
 import type { PriorityClass } from '../../../api/generated/scheduling-v1.ts';
+import { notReadyTaint, unreachableTaint } from '../../../api/meta/well-known.ts';
 import { forbidden } from '../status.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
 import {
@@ -100,9 +101,6 @@ export const priority: AdmissionPlugin = {
   },
 };
 
-const notReady = 'node.kubernetes.io/not-ready';
-const unreachable = 'node.kubernetes.io/unreachable';
-
 export const defaultTolerationSeconds: AdmissionPlugin = {
   name: 'DefaultTolerationSeconds',
   handles: (request) =>
@@ -120,11 +118,16 @@ export const defaultTolerationSeconds: AdmissionPlugin = {
           (each.effect === 'NoExecute' || each.effect === undefined || each.effect === ''),
       );
     const added: Toleration[] = [];
-    if (!tolerates(notReady))
-      added.push({ key: notReady, operator: 'Exists', effect: 'NoExecute', tolerationSeconds: config.defaultNotReadyTolerationSeconds });
-    if (!tolerates(unreachable))
+    if (!tolerates(notReadyTaint))
       added.push({
-        key: unreachable,
+        key: notReadyTaint,
+        operator: 'Exists',
+        effect: 'NoExecute',
+        tolerationSeconds: config.defaultNotReadyTolerationSeconds,
+      });
+    if (!tolerates(unreachableTaint))
+      added.push({
+        key: unreachableTaint,
         operator: 'Exists',
         effect: 'NoExecute',
         tolerationSeconds: config.defaultUnreachableTolerationSeconds,
@@ -141,10 +144,10 @@ export const taintNodesByCondition: AdmissionPlugin = {
   mutate(request) {
     const node = request.object as StoredObject;
     const taints = (specOf(node)['taints'] ?? []) as readonly Fields[];
-    if (taints.some((taint) => taint['key'] === notReady && taint['effect'] === 'NoSchedule')) return undefined;
+    if (taints.some((taint) => taint['key'] === notReadyTaint && taint['effect'] === 'NoSchedule')) return undefined;
     return {
-      object: withSpec(node, { taints: [...taints, { key: notReady, effect: 'NoSchedule' }] }),
-      changes: [`+ taint ${notReady}:NoSchedule`],
+      object: withSpec(node, { taints: [...taints, { key: notReadyTaint, effect: 'NoSchedule' }] }),
+      changes: [`+ taint ${notReadyTaint}:NoSchedule`],
     };
   },
 };

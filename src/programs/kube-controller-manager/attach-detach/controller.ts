@@ -5,12 +5,11 @@ import { findCondition } from '../../../api/meta/conditions.ts';
 import { sameJson } from '../../../api/meta/equality.ts';
 import { attachmentName, uniqueVolumeName, type CsiVolume } from '../../../api/storage/csi-names.ts';
 import type { VolumeAttachment } from '../../../api/generated/storage-v1.ts';
+import { mergePatch, refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { refs } from '../shared/objects.ts';
 import { claimsOf } from '../shared/pods.ts';
 
-const attachmentsRef = { group: 'storage.k8s.io', version: 'v1', resource: 'volumeattachments' };
 /** A node that is not ready may still be writing. Its volumes are detached by force after this time. */
 const maxWaitForUnmountMs = 360_000;
 /** The queue's only key: one pass compares all attachments with all pods. */
@@ -30,7 +29,7 @@ export function startAttachDetachController(context: ControllerContext): void {
   const nodes = context.informer<Node>(refs.nodes);
   const claims = context.informer<PersistentVolumeClaim>(refs.claims);
   const volumes = context.informer<PersistentVolume>(refs.volumes);
-  const attachments = context.informer<VolumeAttachment>(attachmentsRef);
+  const attachments = context.informer<VolumeAttachment>(refs.volumeAttachments);
   const queue = context.queue('attachdetach');
   const watches = [pods, nodes, claims, volumes, attachments];
   for (const informer of watches)
@@ -69,7 +68,7 @@ export function startAttachDetachController(context: ControllerContext): void {
       if (leftMs > 0) return queue.addAfter(all, Math.ceil(leftMs));
       if (findCondition(node.status?.conditions, 'Ready')?.status === 'True') return;
     }
-    yield* client.delete(attachmentsRef, '', name);
+    yield* client.delete(refs.volumeAttachments, '', name);
     unwantedSinceMs.delete(name);
   }
 
@@ -105,7 +104,12 @@ export function startAttachDetachController(context: ControllerContext): void {
     }
     const spec = { attacher: csi.driver, nodeName: node, source: { persistentVolumeName: volume.metadata.name } };
     known.push(
-      yield* client.create(attachmentsRef, '', { apiVersion: 'storage.k8s.io/v1', kind: 'VolumeAttachment', metadata: { name }, spec }),
+      yield* client.create(refs.volumeAttachments, '', {
+        apiVersion: 'storage.k8s.io/v1',
+        kind: 'VolumeAttachment',
+        metadata: { name },
+        spec,
+      }),
     );
   }
 
@@ -122,14 +126,7 @@ export function startAttachDetachController(context: ControllerContext): void {
       )
     )
       return;
-    yield* client.patch(
-      refs.nodes,
-      '',
-      metadata.name,
-      'application/merge-patch+json',
-      { status: { volumesAttached } },
-      { subresource: 'status' },
-    );
+    yield* client.patch(refs.nodes, '', metadata.name, mergePatch, { status: { volumesAttached } }, { subresource: 'status' });
   }
 
   function* reconcile(): Task<void> {

@@ -2,12 +2,12 @@
 import { decodeBase64 } from '../../../api/meta/base64.ts';
 import type { ApiObject } from '../../../api/meta/object.ts';
 import { parseTime } from '../../../api/meta/time.ts';
-import { isConflict, isNotFound } from '../../../client/api-error.ts';
+import { ignoring, isConflict, isNotFound } from '../../../client/api-error.ts';
 import { RetryError } from '../../../client/controller.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { signClusterInfo } from '../../../wire/bootstrap-signature.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { refs } from '../shared/objects.ts';
 
 type Secret = ApiObject & { readonly type?: string; readonly data?: Readonly<Record<string, string>> };
 type ConfigMap = ApiObject & { readonly data?: Readonly<Record<string, string>> };
@@ -83,16 +83,15 @@ export function startTokenCleaner(context: ControllerContext): void {
       queue.addAfter(key, leftMs);
       return;
     }
-    try {
-      yield* client.delete(
+    yield* ignoring(
+      isNotFound,
+      client.delete(
         refs.secrets,
         secret.metadata.namespace ?? '',
         secret.metadata.name,
         secret.metadata.uid === undefined ? {} : { preconditions: { uid: secret.metadata.uid } },
-      );
-    } catch (error) {
-      if (!isNotFound(error)) throw error;
-    }
+      ),
+    );
   }
 
   context.start({ name: 'token-cleaner', queue, workers: 1, watches: [secrets], reconcile });

@@ -1,8 +1,8 @@
 // Approves kubelet client certificate requests from authorized requesters: a bootstrap token for a node, or a node for itself.
 import { requestFacts } from '../../../api/certificates/request-facts.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { refs } from '../shared/objects.ts';
 import { condition, hasCondition, kubeletClientProblem, kubeletClientSigner, putStatus, type SigningRequest } from './request.ts';
 
 const name = 'certificatesigningrequest-approving-controller';

@@ -3,10 +3,10 @@
 import { decodeBase64 } from '../../../api/meta/base64.ts';
 import { parseTime } from '../../../api/meta/time.ts';
 import { isNotFound } from '../../../client/api-error.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { decodeCertificates } from '../../../wire/tls-handshake.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { refs } from '../shared/objects.ts';
 import { conditionOf, type SigningRequest } from './request.ts';
 
 const hourMs = 3_600_000;

@@ -4,8 +4,8 @@ import type { CertificateSigningRequest, CertificateSigningRequestCondition } fr
 import { isConflict } from '../../../client/api-error.ts';
 import type { ApiClient } from '../../../client/contract.ts';
 import { RetryError } from '../../../client/controller.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
-import { refs } from '../shared/objects.ts';
 
 export type SigningRequest = CertificateSigningRequest;
 

@@ -1,11 +1,11 @@
 // Approved requests to the signers of kubernetes.io get their certificate from the cluster's authority, or the reason why they get none.
 import { encodeBase64 } from '../../../api/meta/base64.ts';
 import { requestFacts, type RequestFacts } from '../../../api/certificates/request-facts.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { encodeCertificate, issueCertificate, loadKeyPair } from '../../../wire/tls-handshake.ts';
 import type { KeyPair } from '../../../wire/tls.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { refs } from '../shared/objects.ts';
 import { condition, hasCondition, putStatus, signerProblem, type SigningRequest } from './request.ts';
 
 const name = 'certificatesigningrequest-signing-controller';

@@ -2,10 +2,10 @@
 import type { ClusterRole, PolicyRule } from '../../../api/generated/rbac-v1.ts';
 import { canonicalText } from '../../../api/meta/hash.ts';
 import { matchesSelector, toSelector } from '../../../api/meta/labels.ts';
-import { isNotFound } from '../../../client/api-error.ts';
+import { ignoring, isNotFound } from '../../../client/api-error.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { refs } from '../shared/objects.ts';
 
 export function startClusterRoleAggregationController(context: ControllerContext): void {
   const client = context.client('clusterrole-aggregation-controller');
@@ -33,16 +33,15 @@ export function startClusterRoleAggregationController(context: ControllerContext
       }
     }
     if (canonicalText(role.rules ?? []) === canonicalText(rules)) return;
-    try {
-      yield* client.update<ClusterRole>(refs.clusterRoles, '', {
+    yield* ignoring(
+      isNotFound,
+      client.update<ClusterRole>(refs.clusterRoles, '', {
         ...role,
         apiVersion: 'rbac.authorization.k8s.io/v1',
         kind: 'ClusterRole',
         rules,
-      });
-    } catch (error) {
-      if (!isNotFound(error)) throw error;
-    }
+      }),
+    );
   }
 
   context.start({ name: 'clusterrole-aggregation', queue, workers: 5, watches: [roles], reconcile });

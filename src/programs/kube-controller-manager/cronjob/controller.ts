@@ -5,9 +5,11 @@ import { definedFields } from '../../../api/meta/defined-fields.ts';
 import { canonicalText } from '../../../api/meta/hash.ts';
 import { formatTime, parseTime, rfc1123 } from '../../../api/meta/time.ts';
 import { isAlreadyExists, isNamespaceTerminating, isNotFound } from '../../../client/api-error.ts';
+import { keyOf } from '../../../client/informer.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { controllerOf, keyOf, ownerRef, refs } from '../shared/objects.ts';
+import { controllerOf, ownerRef } from '../shared/objects.ts';
 import { isFinished } from '../job/decide.ts';
 import { nextTime, parseSchedule } from './schedule.ts';
 

@@ -4,13 +4,16 @@ import type { ControllerRevision, DaemonSet } from '../../../api/generated/apps-
 import type { Node, Pod, PodTemplateSpec } from '../../../api/generated/core-v1.ts';
 import { canonicalText } from '../../../api/meta/hash.ts';
 import { matchesSelector, toSelector } from '../../../api/meta/labels.ts';
+import { templateGenerationAnnotation } from '../../../api/meta/well-known.ts';
 import { isNamespaceTerminating, isNotFound } from '../../../client/api-error.ts';
+import { keyOf } from '../../../client/informer.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { claimObjects, formerAndFutureOwners } from '../shared/adopt.ts';
 import { slowStart, runConcurrently } from '../shared/batch.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { Expectations } from '../shared/expectations.ts';
-import { keyOf, ownerFinder, ownerRef, refs } from '../shared/objects.ts';
+import { ownerFinder, ownerRef } from '../shared/objects.ts';
 import { PodControl } from '../shared/pod-control.ts';
 import { availableInMs, isTerminating } from '../shared/pods.ts';
 import { currentRevision, truncateHistory } from '../shared/revisions.ts';
@@ -28,7 +31,6 @@ import {
 const apiVersion = 'apps/v1';
 const hashLabel = 'controller-revision-hash';
 const generationLabel = 'pod-template-generation';
-const generationAnnotation = 'deprecated.daemonset.template.generation';
 const burst = 250;
 const failedBackoffMs = 1000;
 
@@ -240,5 +242,5 @@ function named(set: DaemonSet): DaemonSet {
 }
 
 function templateGeneration(set: DaemonSet): number {
-  return Number(set.metadata.annotations?.[generationAnnotation] ?? set.metadata.generation ?? 0);
+  return Number(set.metadata.annotations?.[templateGenerationAnnotation] ?? set.metadata.generation ?? 0);
 }

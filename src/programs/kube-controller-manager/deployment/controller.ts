@@ -2,10 +2,12 @@
 import type { Deployment, ReplicaSet } from '../../../api/generated/apps-v1.ts';
 import type { Pod } from '../../../api/generated/core-v1.ts';
 import { matchesSelector, toSelector } from '../../../api/meta/labels.ts';
+import { keyOf } from '../../../client/informer.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { claimObjects } from '../shared/adopt.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { controllerOf, keyOf, ownerRef, refs, ownerFinder } from '../shared/objects.ts';
+import { controllerOf, ownerRef, ownerFinder } from '../shared/objects.ts';
 import { isRollingUpdate } from './decide.ts';
 import { apiVersion, named, Rollout, type Dependencies } from './rollout.ts';
 

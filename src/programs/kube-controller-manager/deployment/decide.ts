@@ -3,15 +3,14 @@ import type { Deployment, ReplicaSet } from '../../../api/generated/apps-v1.ts';
 import type { PodTemplateSpec } from '../../../api/generated/core-v1.ts';
 import { canonicalText } from '../../../api/meta/hash.ts';
 import { ascending } from '../../../api/meta/order.ts';
+import { lastAppliedAnnotation, revisionAnnotation } from '../../../api/meta/well-known.ts';
 
-export const revisionAnnotation = 'deployment.kubernetes.io/revision';
 const revisionHistoryAnnotation = 'deployment.kubernetes.io/revision-history';
 export const desiredReplicasAnnotation = 'deployment.kubernetes.io/desired-replicas';
 const maxReplicasAnnotation = 'deployment.kubernetes.io/max-replicas';
 const deprecatedRollbackTo = 'deprecated.deployment.rollback.to';
-const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration';
 const ownAnnotations = new Set([
-  lastApplied,
+  lastAppliedAnnotation,
   revisionAnnotation,
   revisionHistoryAnnotation,
   desiredReplicasAnnotation,

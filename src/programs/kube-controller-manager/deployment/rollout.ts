@@ -3,13 +3,15 @@ import type { Deployment, DeploymentStatus, ReplicaSet } from '../../../api/gene
 import type { Pod } from '../../../api/generated/core-v1.ts';
 import { findCondition } from '../../../api/meta/conditions.ts';
 import { canonicalText, computePodTemplateHash } from '../../../api/meta/hash.ts';
-import { isAlreadyExists, isNotFound } from '../../../client/api-error.ts';
+import { revisionAnnotation } from '../../../api/meta/well-known.ts';
+import { ignoring, isAlreadyExists, isNotFound } from '../../../client/api-error.ts';
 import type { ApiClient, WorkQueue } from '../../../client/contract.ts';
 import type { EventRecorder } from '../../../client/event-recorder.ts';
-import type { RunningInformer } from '../../../client/informer.ts';
+import { keyOf, type RunningInformer } from '../../../client/informer.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { controllerOf, keyOf, ownerRef, refs } from '../shared/objects.ts';
+import { controllerOf, ownerRef } from '../shared/objects.ts';
 import { isTerminal } from '../shared/pods.ts';
 import {
   compare,
@@ -24,7 +26,6 @@ import {
   maxRevision,
   replicasAnnotations,
   replicasOf,
-  revisionAnnotation,
   revisionOf,
 } from './decide.ts';
 import {
@@ -342,11 +343,7 @@ export class Rollout {
 
   private *cleanup(): Task<void> {
     for (const set of decideCleanup(this.deployment, this.oldSets)) {
-      try {
-        yield* this.dependencies.client.delete(refs.replicaSets, this.namespace, set.metadata.name);
-      } catch (error) {
-        if (!isNotFound(error)) throw error;
-      }
+      yield* ignoring(isNotFound, this.dependencies.client.delete(refs.replicaSets, this.namespace, set.metadata.name));
     }
   }
 

@@ -7,9 +7,11 @@ import { definedFields, omitEmpty } from '../../../api/meta/defined-fields.ts';
 import { canonicalText } from '../../../api/meta/hash.ts';
 import { matchesSelector, toSelector } from '../../../api/meta/labels.ts';
 import { parseTime } from '../../../api/meta/time.ts';
+import { keyOf } from '../../../client/informer.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { controllerOf, keyOf, refs } from '../shared/objects.ts';
+import { controllerOf } from '../shared/objects.ts';
 import { isActive, isReady } from '../shared/pods.ts';
 import { scaled } from '../deployment/decide.ts';
 

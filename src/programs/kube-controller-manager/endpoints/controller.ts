@@ -2,15 +2,17 @@
 import type { Pod, Service, Endpoints } from '../../../api/generated/core-v1.ts';
 import { canonicalText } from '../../../api/meta/hash.ts';
 import { matchesMap } from '../../../api/meta/labels.ts';
-import { isAlreadyExists, isNamespaceTerminating, isNotFound } from '../../../client/api-error.ts';
+import { headlessLabel } from '../../../api/meta/well-known.ts';
+import { ignoring, isAlreadyExists, isNamespaceTerminating, isNotFound } from '../../../client/api-error.ts';
 import { RetryError } from '../../../client/controller.ts';
+import { keyOf } from '../../../client/informer.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { keyOf, refs, splitKey } from '../shared/objects.ts';
+import { splitKey } from '../shared/objects.ts';
 import { selectsPods, TriggerTimes, watchPods } from '../shared/service-pods.ts';
 import { computeSubsets } from './decide.ts';
 
-const headlessLabel = 'service.kubernetes.io/headless';
 const managedBy = 'endpoints.kubernetes.io/managed-by';
 
 export function startEndpointsController(context: ControllerContext): void {
@@ -34,11 +36,7 @@ export function startEndpointsController(context: ControllerContext): void {
       times.forget(key);
       // The Service is gone. Delete its Endpoints only if this controller created them.
       if (existing === undefined || existing.metadata.labels?.[managedBy] === undefined) return;
-      try {
-        yield* client.delete(refs.endpoints, namespace, name);
-      } catch (error) {
-        if (!isNotFound(error)) throw error;
-      }
+      yield* ignoring(isNotFound, client.delete(refs.endpoints, namespace, name));
       return;
     }
     if (!selectsPods(service)) return;

@@ -3,15 +3,16 @@ import type { EndpointAddress, Service, Endpoints } from '../../../api/generated
 import type { Endpoint, EndpointSlice } from '../../../api/generated/discovery-v1.ts';
 import { definedFields } from '../../../api/meta/defined-fields.ts';
 import { canonicalText } from '../../../api/meta/hash.ts';
-import { isAlreadyExists, isNamespaceTerminating, isNotFound } from '../../../client/api-error.ts';
+import { serviceNameLabel, sliceManagerLabel } from '../../../api/meta/well-known.ts';
+import { ignoring, isAlreadyExists, isNamespaceTerminating, isNotFound } from '../../../client/api-error.ts';
+import { keyOf } from '../../../client/informer.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { keyOf, refs, splitKey } from '../shared/objects.ts';
+import { splitKey } from '../shared/objects.ts';
 import { selectsPods } from '../shared/service-pods.ts';
 
-const managedBy = 'endpointslice.kubernetes.io/managed-by';
 const manager = 'endpointslicemirroring-controller.k8s.io';
-const serviceLabel = 'kubernetes.io/service-name';
 const skipMirror = 'endpointslice.kubernetes.io/skip-mirror';
 
 export function startEndpointSliceMirroringController(context: ControllerContext): void {
@@ -29,7 +30,7 @@ export function startEndpointSliceMirroringController(context: ControllerContext
     const { namespace, name } = splitKey(key);
     const source = endpoints.get(key);
     const service = services.get(key);
-    const existing = slices.byIndex('service', key).filter(({ metadata }) => metadata.labels?.[managedBy] === manager);
+    const existing = slices.byIndex('service', key).filter(({ metadata }) => metadata.labels?.[sliceManagerLabel] === manager);
     const annotations = source?.metadata.annotations ?? {};
     const mirrors =
       source !== undefined &&
@@ -41,7 +42,7 @@ export function startEndpointSliceMirroringController(context: ControllerContext
       for (const slice of existing) yield* remove(slice);
       return;
     }
-    const labels = { ...source.metadata.labels, [serviceLabel]: name, [managedBy]: manager };
+    const labels = { ...source.metadata.labels, [serviceNameLabel]: name, [sliceManagerLabel]: manager };
     const left = [...existing];
     for (const subset of source.subsets ?? []) {
       const ports = (subset.ports ?? []).map((port) => ({ ...port, name: port.name ?? '' }));
@@ -87,11 +88,7 @@ export function startEndpointSliceMirroringController(context: ControllerContext
   }
 
   function* remove({ metadata }: EndpointSlice): Task<void> {
-    try {
-      yield* client.delete(refs.endpointSlices, metadata.namespace ?? '', metadata.name);
-    } catch (error) {
-      if (!isNotFound(error)) throw error;
-    }
+    yield* ignoring(isNotFound, client.delete(refs.endpointSlices, metadata.namespace ?? '', metadata.name));
   }
 
   context.start({ name: 'endpointslice-mirroring', queue, workers: 5, watches: [endpoints, services, slices], reconcile });

@@ -3,18 +3,18 @@ import type { Node, Pod, Service } from '../../../api/generated/core-v1.ts';
 import type { EndpointSlice } from '../../../api/generated/discovery-v1.ts';
 import { canonicalText } from '../../../api/meta/hash.ts';
 import { matchesMap } from '../../../api/meta/labels.ts';
+import { headlessLabel, serviceNameLabel, sliceManagerLabel } from '../../../api/meta/well-known.ts';
 import { isNamespaceTerminating, isNotFound } from '../../../client/api-error.ts';
 import { RetryError } from '../../../client/controller.ts';
+import { keyOf } from '../../../client/informer.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { keyOf, ownerRef, refs, splitKey } from '../shared/objects.ts';
+import { ownerRef, splitKey } from '../shared/objects.ts';
 import { selectsPods, TriggerTimes, watchPods } from '../shared/service-pods.ts';
 import { computeGroups, decideSlices } from './decide.ts';
 
-const serviceLabel = 'kubernetes.io/service-name';
-const managedBy = 'endpointslice.kubernetes.io/managed-by';
 const manager = 'endpointslice-controller.k8s.io';
-const headlessLabel = 'service.kubernetes.io/headless';
 
 export function startEndpointSliceController(context: ControllerContext): void {
   const client = context.client('endpointslice-controller');
@@ -31,8 +31,8 @@ export function startEndpointSliceController(context: ControllerContext): void {
   services.onChange(({ object }) => queue.add(keyOf(object)));
   watchPods(pods, services, queue);
   slices.onChange(({ type, object, old }) => {
-    if (object.metadata.labels?.[managedBy] !== manager) return;
-    const service = `${object.metadata.namespace ?? ''}/${object.metadata.labels[serviceLabel] ?? ''}`;
+    if (object.metadata.labels?.[sliceManagerLabel] !== manager) return;
+    const service = `${object.metadata.namespace ?? ''}/${object.metadata.labels[serviceNameLabel] ?? ''}`;
     const ours = written.get(service)?.get(object.metadata.name);
     const version = Number(object.metadata.resourceVersion ?? 0);
     if (type === 'delete') {
@@ -63,14 +63,18 @@ export function startEndpointSliceController(context: ControllerContext): void {
     if (!selectsPods(service) || service.spec.type === 'ExternalName') return;
     const existing = slices
       .byIndex('service', key)
-      .filter(({ metadata }) => metadata.labels?.[managedBy] === manager && metadata.deletionTimestamp === undefined);
+      .filter(({ metadata }) => metadata.labels?.[sliceManagerLabel] === manager && metadata.deletionTimestamp === undefined);
     const ours = written.get(key) ?? new Map<string, number>();
     for (const [name, version] of ours) {
       const cached = slices.get(`${namespace}/${name}`);
       if (cached === undefined || Number(cached.metadata.resourceVersion ?? 0) < version)
         throw new RetryError('EndpointSlice informer cache is out of date');
     }
-    const labels: Record<string, string> = { ...service.metadata.labels, [serviceLabel]: service.metadata.name, [managedBy]: manager };
+    const labels: Record<string, string> = {
+      ...service.metadata.labels,
+      [serviceNameLabel]: service.metadata.name,
+      [sliceManagerLabel]: manager,
+    };
     if (service.spec.clusterIP === 'None') labels[headlessLabel] = '';
     else delete labels[headlessLabel];
     const mine = pods.list(namespace).filter((pod) => matchesMap(service.spec.selector, pod.metadata.labels));

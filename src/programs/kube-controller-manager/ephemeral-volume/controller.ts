@@ -2,9 +2,11 @@
 import type { PersistentVolumeClaim, PersistentVolumeClaimTemplate, Pod } from '../../../api/generated/core-v1.ts';
 import { definedFields } from '../../../api/meta/defined-fields.ts';
 import { isAlreadyExists, isNamespaceTerminating } from '../../../client/api-error.ts';
+import { keyOf } from '../../../client/informer.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { keyOf, ownerRef, refs } from '../shared/objects.ts';
+import { ownerRef } from '../shared/objects.ts';
 import { isActive } from '../shared/pods.ts';
 
 const name = 'ephemeral-volume';

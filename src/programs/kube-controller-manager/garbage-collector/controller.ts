@@ -1,9 +1,9 @@
 // The garbage collector: deletes objects whose last owner is gone, and completes foreground and orphan deletions.
 import type { ApiObject } from '../../../api/meta/object.ts';
-import { ApiError, isConflict, isNotFound } from '../../../client/api-error.ts';
+import { ApiError, ignoring, isConflict, isNotFound, isRequestError } from '../../../client/api-error.ts';
 import type { ResourceRef } from '../../../client/contract.ts';
 import { RetryError } from '../../../client/controller.ts';
-import { NetworkError } from '../../../kernel/network/network-error.ts';
+import { mergePatch, strategicPatch } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { runConcurrently } from '../shared/batch.ts';
 import type { ControllerContext } from '../shared/context.ts';
@@ -52,7 +52,7 @@ export function startGarbageCollector(context: ControllerContext): void {
           context.forget(ref);
         }
       } catch (error) {
-        if (!(error instanceof ApiError || error instanceof NetworkError)) throw error;
+        if (!isRequestError(error)) throw error;
       }
       yield* host.clock.sleep(discoveryPeriodMs);
     }
@@ -159,7 +159,7 @@ export function startGarbageCollector(context: ControllerContext): void {
     if (dependent.ref === undefined) return;
     const patch = { metadata: { ownerReferences: [{ $patch: 'delete', uid: owner }], uid: dependent.uid } };
     try {
-      yield* client.patch(dependent.ref, dependent.namespace, dependent.name, 'application/strategic-merge-patch+json', patch);
+      yield* client.patch(dependent.ref, dependent.namespace, dependent.name, strategicPatch, patch);
     } catch (error) {
       if (isNotFound(error)) return;
       // Custom resources know no strategic merge.
@@ -186,7 +186,7 @@ export function startGarbageCollector(context: ControllerContext): void {
 
   function* patchMetadata(resource: ResourceRef, { metadata }: ApiObject, patch: object): Task<ApiObject | undefined> {
     try {
-      return yield* client.patch(resource, metadata.namespace ?? '', metadata.name, 'application/merge-patch+json', patch);
+      return yield* client.patch(resource, metadata.namespace ?? '', metadata.name, mergePatch, patch);
     } catch (error) {
       if (isNotFound(error)) return undefined;
       if (isConflict(error)) throw new RetryError('changed meanwhile');
@@ -198,12 +198,7 @@ export function startGarbageCollector(context: ControllerContext): void {
     resource: ResourceRef,
     { namespace, name }: { readonly namespace: string; readonly name: string },
   ): Task<ApiObject | undefined> {
-    try {
-      return yield* client.get(resource, namespace, name);
-    } catch (error) {
-      if (isNotFound(error)) return undefined;
-      throw error;
-    }
+    return yield* ignoring(isNotFound, client.get(resource, namespace, name));
   }
 
   const workers = context.flags.number('concurrent-gc-syncs', 20);

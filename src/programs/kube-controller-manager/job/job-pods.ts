@@ -1,13 +1,15 @@
 // The pods of a Job: made when too few are active, taken away when too many, each with a finalizer until it has been counted.
 import type { Job } from '../../../api/generated/batch-v1.ts';
 import type { Pod, PodTemplateSpec } from '../../../api/generated/core-v1.ts';
-import { isNotFound } from '../../../client/api-error.ts';
+import { ignoring, isNotFound } from '../../../client/api-error.ts';
 import type { ApiClient, WorkQueue } from '../../../client/contract.ts';
+import { keyOf } from '../../../client/informer.ts';
+import { refs, strategicPatch } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { slowStart, runConcurrently } from '../shared/batch.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import type { Expectations } from '../shared/expectations.ts';
-import { keyOf, ownerRef, refs } from '../shared/objects.ts';
+import { ownerRef } from '../shared/objects.ts';
 import type { PodControl } from '../shared/pod-control.ts';
 import {
   backoffLeftMs,
@@ -121,11 +123,7 @@ export class JobPods {
   }
 
   private *end(job: Job, pod: Pod): Task<void> {
-    try {
-      yield* this.control.delete(pod, named(job));
-    } catch (error) {
-      if (!isNotFound(error)) throw error;
-    }
+    yield* ignoring(isNotFound, this.control.delete(pod, named(job)));
   }
 
   /** Call this once the pod is counted or never will be. */
@@ -133,11 +131,7 @@ export class JobPods {
     const finalizers = pod.metadata.finalizers ?? [];
     if (!finalizers.includes(trackingFinalizer)) return;
     const patch = { metadata: { uid: pod.metadata.uid, '$deleteFromPrimitiveList/finalizers': [trackingFinalizer] } };
-    try {
-      yield* this.client.patch(refs.pods, pod.metadata.namespace ?? '', pod.metadata.name, 'application/strategic-merge-patch+json', patch);
-    } catch (error) {
-      if (!isNotFound(error)) throw error;
-    }
+    yield* ignoring(isNotFound, this.client.patch(refs.pods, pod.metadata.namespace ?? '', pod.metadata.name, strategicPatch, patch));
   }
 
   private *remove(key: string, job: Job, pod: Pod): Task<void> {

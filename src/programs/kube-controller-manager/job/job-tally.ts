@@ -7,10 +7,10 @@ import { isConflict, isNotFound } from '../../../client/api-error.ts';
 import type { ApiClient } from '../../../client/contract.ts';
 import { RetryError } from '../../../client/controller.ts';
 import type { EventRecorder } from '../../../client/event-recorder.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { runConcurrently } from '../shared/batch.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { refs } from '../shared/objects.ts';
 import { formatIndexes, isIndexed, type Count, type JobOutcome } from './decide.ts';
 import { named, type JobPods } from './job-pods.ts';
 

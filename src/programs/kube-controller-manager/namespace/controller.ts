@@ -4,13 +4,13 @@ import { setCondition, type Condition } from '../../../api/meta/conditions.ts';
 import { canonicalText } from '../../../api/meta/hash.ts';
 import type { ApiObject, ListOf } from '../../../api/meta/object.ts';
 import { parseTime } from '../../../api/meta/time.ts';
-import { ApiError, isConflict, isNotFound } from '../../../client/api-error.ts';
+import { ApiError, ignoring, isConflict, isNotFound } from '../../../client/api-error.ts';
 import type { ResourceRef } from '../../../client/contract.ts';
 import { RetryError } from '../../../client/controller.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { discover, type Discovered } from '../shared/discovery.ts';
-import { refs } from '../shared/objects.ts';
 
 /** The objects of one kind that remain after a deletion pass. */
 interface RemainingObjects {
@@ -68,16 +68,15 @@ export function startNamespaceController(context: ControllerContext): void {
       return;
     }
     const finalizers = (namespace.spec?.finalizers ?? []).filter((finalizer) => finalizer !== 'kubernetes');
-    try {
-      yield* client.subresource('PUT', refs.namespaces, '', name, 'finalize', {
+    yield* ignoring(
+      isNotFound,
+      client.subresource('PUT', refs.namespaces, '', name, 'finalize', {
         ...namespace,
         apiVersion: 'v1',
         kind: 'Namespace',
         spec: { ...namespace.spec, finalizers },
-      });
-    } catch (error) {
-      if (!isNotFound(error)) throw error;
-    }
+      }),
+    );
   }
 
   function* deleteAll(resource: Discovered, namespace: string, passedSeconds: number): Task<RemainingObjects | undefined> {
@@ -88,15 +87,14 @@ export function startNamespaceController(context: ControllerContext): void {
       yield* client.raw('DELETE', path, { body: { kind: 'DeleteOptions', apiVersion: 'v1', propagationPolicy: 'Background' } });
     } else {
       for (const { metadata } of (yield* list(resource, namespace)).items) {
-        try {
-          yield* client.delete(resource, namespace, metadata.name, {
+        yield* ignoring(
+          isNotFound,
+          client.delete(resource, namespace, metadata.name, {
             kind: 'DeleteOptions',
             apiVersion: 'v1',
             propagationPolicy: 'Background',
-          });
-        } catch (error) {
-          if (!isNotFound(error)) throw error;
-        }
+          }),
+        );
       }
     }
     const left = yield* list(resource, namespace);

@@ -1,9 +1,9 @@
 // Gives every node a piece of the cluster's pod network (--allocate-node-cidrs).
 import type { Node } from '../../../api/generated/core-v1.ts';
 import { isNotFound } from '../../../client/api-error.ts';
+import { refs, strategicPatch } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { refs } from '../shared/objects.ts';
 import { CidrSet } from './cidr-set.ts';
 
 export function startNodeIpamController(context: ControllerContext): void {
@@ -42,7 +42,7 @@ export function startNodeIpamController(context: ControllerContext): void {
     }
     given.set(name, cidr);
     try {
-      yield* client.patch(refs.nodes, '', name, 'application/strategic-merge-patch+json', { spec: { podCIDR: cidr, podCIDRs: [cidr] } });
+      yield* client.patch(refs.nodes, '', name, strategicPatch, { spec: { podCIDR: cidr, podCIDRs: [cidr] } });
     } catch (error) {
       range.release(cidr);
       given.delete(name);

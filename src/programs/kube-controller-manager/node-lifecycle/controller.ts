@@ -3,11 +3,10 @@ import type { Lease } from '../../../api/generated/coordination-v1.ts';
 import type { Node, Pod } from '../../../api/generated/core-v1.ts';
 import { findCondition } from '../../../api/meta/conditions.ts';
 import type { ApiObject } from '../../../api/meta/object.ts';
-import { ApiError, isNotFound } from '../../../client/api-error.ts';
-import { NetworkError } from '../../../kernel/network/network-error.ts';
+import { isNotFound, isRequestError } from '../../../client/api-error.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { refs } from '../shared/objects.ts';
 import { changeTaints, withTaints } from '../shared/taints.ts';
 import { computeSilentConditions, decideNoScheduleTaints, observeHealth, type NodeHealth } from './decide.ts';
 import { NodeEviction } from './eviction.ts';
@@ -34,7 +33,7 @@ export function startNodeLifecycleController(context: ControllerContext): void {
   const queue = context.queue('node_lifecycle_controller');
   const known = new Set<string>();
   const health = new Map<string, NodeHealth>();
-  /** Ready as it was at the last look. */
+  /** The status of each node's Ready condition at the previous check. */
   const seenReady = new Map<string, string>();
   const eviction = new NodeEviction(context, client, nodes, limits);
 
@@ -46,7 +45,7 @@ export function startNodeLifecycleController(context: ControllerContext): void {
   });
   const podsNotReady = new PodsNotReady(context, client, recorder, nodes, pods);
 
-  /** Taints by condition, as soon as the node changes. */
+  /** Adds and removes the NoSchedule taints that mirror the node's conditions. */
   function* reconcileTaints(name: string): Task<void> {
     const node = nodes.get(name);
     if (node === undefined) return;
@@ -105,7 +104,7 @@ export function startNodeLifecycleController(context: ControllerContext): void {
           });
           health.set(name, { ...observed, conditions: current.status?.conditions ?? conditions, readyTransitionMs: context.nowMs() });
         } catch (error) {
-          if (!(error instanceof ApiError || error instanceof NetworkError)) throw error;
+          if (!isRequestError(error)) throw error;
           return;
         }
       }
@@ -133,7 +132,7 @@ export function startNodeLifecycleController(context: ControllerContext): void {
   context.host.tasks.spawn('node-lifecycle tainting', eviction.run());
 }
 
-/** Events about nodes name them by uid, which for old clients is the name when the object is not at hand. */
+/** The subject of an Event about a node. If the Node is gone, its name serves as its uid. */
 function nodeRef(name: string, node: Node | undefined): ApiObject {
   return { apiVersion: 'v1', kind: 'Node', metadata: { name, uid: node?.metadata.uid ?? name } };
 }

@@ -1,7 +1,7 @@
 // Computes a node's health, the taints for its conditions, and its zone's state. Pure.
 import type { Node, NodeCondition, Taint } from '../../../api/generated/core-v1.ts';
 import { findCondition } from '../../../api/meta/conditions.ts';
-import { notReady, unreachable } from '../shared/taints.ts';
+import { notReadyTaint, unreachableTaint } from '../../../api/meta/well-known.ts';
 
 /** A node's last observed health, timed by the controller's clock because the node's is not trusted. */
 export interface NodeHealth {
@@ -58,8 +58,8 @@ export function computeSilentConditions(node: Node, now: string): readonly NodeC
 }
 
 const conditionTaints: readonly { readonly type: string; readonly status: string; readonly key: string }[] = [
-  { type: 'Ready', status: 'False', key: notReady },
-  { type: 'Ready', status: 'Unknown', key: unreachable },
+  { type: 'Ready', status: 'False', key: notReadyTaint },
+  { type: 'Ready', status: 'Unknown', key: unreachableTaint },
   { type: 'MemoryPressure', status: 'True', key: 'node.kubernetes.io/memory-pressure' },
   { type: 'DiskPressure', status: 'True', key: 'node.kubernetes.io/disk-pressure' },
   { type: 'NetworkUnavailable', status: 'True', key: 'node.kubernetes.io/network-unavailable' },

@@ -1,14 +1,14 @@
 // NoExecute taints of nodes that are not ready: put on at the rate that their zone allows, taken back at once.
 import type { Node, Taint } from '../../../api/generated/core-v1.ts';
 import { findCondition } from '../../../api/meta/conditions.ts';
-import { ApiError } from '../../../client/api-error.ts';
+import { notReadyTaint, unreachableTaint } from '../../../api/meta/well-known.ts';
+import { ignoring, isRequestError } from '../../../client/api-error.ts';
 import type { ApiClient } from '../../../client/contract.ts';
 import type { RunningInformer } from '../../../client/informer.ts';
 import type { Mailbox } from '../../../kernel/host.ts';
-import { NetworkError } from '../../../kernel/network/network-error.ts';
 import type { Task } from '../../../kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { changeTaints, notReady, unreachable, withTaints } from '../shared/taints.ts';
+import { changeTaints, withTaints } from '../shared/taints.ts';
 import { computeEvictionRate, computeZoneState, zoneOf, type ZoneState } from './decide.ts';
 
 export interface EvictionLimits {
@@ -65,8 +65,8 @@ export class NodeEviction {
       }
       return;
     }
-    const wanted = ready === 'False' ? notReady : unreachable;
-    const other = ready === 'False' ? unreachable : notReady;
+    const wanted = ready === 'False' ? notReadyTaint : unreachableTaint;
+    const other = ready === 'False' ? unreachableTaint : notReadyTaint;
     const taints = node.spec?.taints ?? [];
     const has = (key: string): boolean => taints.some((taint) => taint.key === key && taint.effect === 'NoExecute');
     if (has(other)) yield* attempt(this.swap(name, wanted, other));
@@ -131,7 +131,7 @@ export class NodeEviction {
     const node = this.nodes.get(name);
     const ready = findCondition(node?.status?.conditions, 'Ready')?.status;
     if (node === undefined || ready === undefined || ready === 'True') return;
-    const taint: Taint = { key: ready === 'False' ? notReady : unreachable, effect: 'NoExecute', timeAdded: this.context.now() };
+    const taint: Taint = { key: ready === 'False' ? notReadyTaint : unreachableTaint, effect: 'NoExecute', timeAdded: this.context.now() };
     yield* attempt(changeTaints(this.client, name, withTaints([taint], [])));
   }
 
@@ -153,7 +153,9 @@ export class NodeEviction {
 }
 
 function evictingTaints(node: Node): readonly Taint[] {
-  return (node.spec?.taints ?? []).filter(({ key, effect }) => effect === 'NoExecute' && (key === notReady || key === unreachable));
+  return (node.spec?.taints ?? []).filter(
+    ({ key, effect }) => effect === 'NoExecute' && (key === notReadyTaint || key === unreachableTaint),
+  );
 }
 
 function dequeue(zone: Zone, name: string): void {
@@ -163,9 +165,5 @@ function dequeue(zone: Zone, name: string): void {
 
 /** Ignores API and network errors. The next check of the node retries. */
 function* attempt(task: Task<void>): Task<void> {
-  try {
-    yield* task;
-  } catch (error) {
-    if (!(error instanceof ApiError || error instanceof NetworkError)) throw error;
-  }
+  yield* ignoring(isRequestError, task);
 }

@@ -1,14 +1,13 @@
 // The pods of a node that is not ready are not ready either.
 import type { Node, Pod } from '../../../api/generated/core-v1.ts';
 import { findCondition, type Condition } from '../../../api/meta/conditions.ts';
-import { ApiError, isConflict, isNotFound } from '../../../client/api-error.ts';
+import { isConflict, isNotFound, isRequestError } from '../../../client/api-error.ts';
 import type { ApiClient, WorkQueue } from '../../../client/contract.ts';
 import type { EventRecorder } from '../../../client/event-recorder.ts';
-import type { RunningInformer } from '../../../client/informer.ts';
-import { NetworkError } from '../../../kernel/network/network-error.ts';
+import { keyOf, type RunningInformer } from '../../../client/informer.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { keyOf, refs } from '../shared/objects.ts';
 
 export class PodsNotReady {
   readonly queue: WorkQueue;
@@ -58,7 +57,7 @@ export class PodsNotReady {
       });
     } catch (error) {
       if (isNotFound(error) || isConflict(error)) return;
-      if (!(error instanceof ApiError || error instanceof NetworkError)) throw error;
+      if (!isRequestError(error)) throw error;
       this.queue.addRateLimited(keyOf(pod));
       return;
     }

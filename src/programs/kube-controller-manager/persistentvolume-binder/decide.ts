@@ -1,13 +1,13 @@
 // Decides how to reclaim a volume whose claim is gone. Pure.
 import type { PersistentVolume } from '../../../api/generated/core-v1.ts';
-
-export const provisionedBy = 'pv.kubernetes.io/provisioned-by';
+import { provisionedByAnnotation } from '../../../api/meta/well-known.ts';
 
 export type Reclaim = { readonly kind: 'keep' | 'delete' } | { readonly kind: 'fail'; readonly message: string };
 
 /** The only built-in deleter is hostPath, under /tmp. An external provisioner deletes its own volumes. */
 export function decideReclaim({ metadata, spec }: PersistentVolume): Reclaim {
-  if (spec.persistentVolumeReclaimPolicy !== 'Delete' || metadata.annotations?.[provisionedBy] !== undefined) return { kind: 'keep' };
+  if (spec.persistentVolumeReclaimPolicy !== 'Delete' || metadata.annotations?.[provisionedByAnnotation] !== undefined)
+    return { kind: 'keep' };
   const { hostPath } = spec;
   if (hostPath === undefined)
     return {

@@ -1,12 +1,11 @@
 // Deletes leftover pods: finished ones beyond a limit, pods of nodes that are gone, pods deleted before they had a node.
 import type { Node, Pod } from '../../../api/generated/core-v1.ts';
 import type { ApiObject } from '../../../api/meta/object.ts';
-import { ApiError, isNotFound } from '../../../client/api-error.ts';
-import { NetworkError } from '../../../kernel/network/network-error.ts';
+import { isNotFound, isRequestError } from '../../../client/api-error.ts';
+import { refs, strategicPatch } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { setCondition } from '../../../api/meta/conditions.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { refs } from '../shared/objects.ts';
 import { isTerminal, isTerminating } from '../shared/pods.ts';
 
 const periodMs = 20_000;
@@ -84,7 +83,7 @@ export function startPodGcController(context: ControllerContext): void {
           refs.pods,
           namespace,
           name,
-          'application/strategic-merge-patch+json',
+          strategicPatch,
           { status: { phase: 'Failed', ...(added.length === 0 ? {} : { conditions: added }) } },
           { subresource: 'status' },
         );
@@ -96,7 +95,7 @@ export function startPodGcController(context: ControllerContext): void {
         preconditions: { uid: pod.metadata.uid },
       });
     } catch (error) {
-      if (!(error instanceof ApiError || error instanceof NetworkError)) throw error;
+      if (!isRequestError(error)) throw error;
     }
   }
 

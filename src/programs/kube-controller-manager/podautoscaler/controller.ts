@@ -18,10 +18,10 @@ import { ApiError } from '../../../client/api-error.ts';
 import type { ApiClient, ResourceRef } from '../../../client/contract.ts';
 import { RetryError } from '../../../client/controller.ts';
 import type { EventRecorder } from '../../../client/event-recorder.ts';
-import type { RunningInformer } from '../../../client/informer.ts';
+import { keyOf, type RunningInformer } from '../../../client/informer.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { keyOf, refs } from '../shared/objects.ts';
 import { ScalingHistory } from './limits.ts';
 import { proposeReplicas, type PodMetric, type Proposal } from './replicas.ts';
 

@@ -5,12 +5,14 @@ import { mapToSelector, matchesSelector, toSelector, type Selector, type Labels 
 import type { ApiObject } from '../../../api/meta/object.ts';
 import { isConflict, isNamespaceTerminating, isNotFound } from '../../../client/api-error.ts';
 import { RetryError } from '../../../client/controller.ts';
+import { keyOf } from '../../../client/informer.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { claimObjects, formerAndFutureOwners } from '../shared/adopt.ts';
 import { slowStart, runConcurrently } from '../shared/batch.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { Expectations } from '../shared/expectations.ts';
-import { controllerOf, keyOf, ownerFinder, ownerRef, refs } from '../shared/objects.ts';
+import { controllerOf, ownerFinder, ownerRef } from '../shared/objects.ts';
 import { PodControl } from '../shared/pod-control.ts';
 import { availableInMs, isReady, isTerminating } from '../shared/pods.ts';
 import { computeStatus, decideReplicas, sameStatus, type StatusInput } from './decide.ts';

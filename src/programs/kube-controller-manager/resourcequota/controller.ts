@@ -5,14 +5,14 @@ import { canonicalText } from '../../../api/meta/hash.ts';
 import type { ApiObject } from '../../../api/meta/object.ts';
 import { countedResource, isInScopes, isTerminating, usageOf } from '../../../api/core/quota-usage.ts';
 import { addQuantity, formatQuantity, zeroQuantity, type Quantity } from '../../../api/meta/quantity.ts';
-import { ApiError } from '../../../client/api-error.ts';
+import { isRequestError } from '../../../client/api-error.ts';
 import type { ResourceRef } from '../../../client/contract.ts';
-import type { RunningInformer } from '../../../client/informer.ts';
-import { NetworkError } from '../../../kernel/network/network-error.ts';
+import { keyOf, type RunningInformer } from '../../../client/informer.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { discover } from '../shared/discovery.ts';
-import { keyOf, refs, splitKey } from '../shared/objects.ts';
+import { splitKey } from '../shared/objects.ts';
 import { isTerminal } from '../shared/pods.ts';
 
 const resyncMs = 5 * 60_000;
@@ -120,7 +120,7 @@ export function startResourceQuotaController(context: ControllerContext): void {
         }
         if (known.size !== before.size) for (const quota of quotas.list()) queue.add(keyOf(quota));
       } catch (error) {
-        if (!(error instanceof ApiError || error instanceof NetworkError)) throw error;
+        if (!isRequestError(error)) throw error;
       }
       yield* context.host.clock.sleep(discoveryPeriodMs);
     }

@@ -1,9 +1,9 @@
 // Every namespace has a ConfigMap kube-root-ca.crt, by which pods know the API server.
 import type { ConfigMap } from '../../../api/generated/core-v1.ts';
 import { isAlreadyExists, isNamespaceTerminating } from '../../../client/api-error.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { refs } from '../shared/objects.ts';
 
 const name = 'kube-root-ca.crt';
 const description =

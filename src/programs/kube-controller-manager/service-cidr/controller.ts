@@ -6,9 +6,9 @@ import { parseTime } from '../../../api/meta/time.ts';
 import { maskIp, parseCidr, type Cidr } from '../../../api/networking/ip.ts';
 import { isConflict, isNotFound } from '../../../client/api-error.ts';
 import { RetryError } from '../../../client/controller.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { refs } from '../shared/objects.ts';
 
 const finalizer = 'networking.k8s.io/service-cidr-finalizer';
 /** Time for all API servers to learn that a range is being deleted. */

@@ -1,8 +1,8 @@
 // Every namespace has a service account `default`.
 import { isAlreadyExists, isNamespaceTerminating } from '../../../client/api-error.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { refs } from '../shared/objects.ts';
 
 const name = 'default';
 

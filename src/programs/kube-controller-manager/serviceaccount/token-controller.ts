@@ -3,17 +3,19 @@
 import type { Secret } from '../../../api/generated/core-v1.ts';
 import { decodeBase64, encodeBase64 } from '../../../api/meta/base64.ts';
 import type { ApiObject } from '../../../api/meta/object.ts';
-import { isConflict, isNotFound } from '../../../client/api-error.ts';
+import { serviceAccountNameAnnotation } from '../../../api/meta/well-known.ts';
+import { ignoring, isConflict, isNotFound } from '../../../client/api-error.ts';
 import { RetryError } from '../../../client/controller.ts';
+import { keyOf } from '../../../client/informer.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { encodeToken, legacyIssuer } from '../../../wire/service-account-token.ts';
 import { decodePrivateKey } from '../../../wire/tls-handshake.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { keyOf, refs, splitKey } from '../shared/objects.ts';
+import { splitKey } from '../shared/objects.ts';
 
 const controller = 'serviceaccount-token-controller';
 const tokenType = 'kubernetes.io/service-account-token';
-const nameAnnotation = 'kubernetes.io/service-account.name';
 const uidAnnotation = 'kubernetes.io/service-account.uid';
 
 export function startServiceAccountTokenController(context: ControllerContext): void {
@@ -36,13 +38,15 @@ export function startServiceAccountTokenController(context: ControllerContext): 
   const tokensOf = (account: ApiObject): readonly Secret[] =>
     secrets
       .list(account.metadata.namespace)
-      .filter((secret) => secret.type === tokenType && secret.metadata.annotations?.[nameAnnotation] === account.metadata.name);
+      .filter(
+        (secret) => secret.type === tokenType && secret.metadata.annotations?.[serviceAccountNameAnnotation] === account.metadata.name,
+      );
 
   function* reconcile(key: string): Task<void> {
     const secret = secrets.get(key);
     if (secret === undefined || secret.type !== tokenType || secret.metadata.deletionTimestamp !== undefined) return;
     const { namespace } = splitKey(key);
-    const name = secret.metadata.annotations?.[nameAnnotation] ?? '';
+    const name = secret.metadata.annotations?.[serviceAccountNameAnnotation] ?? '';
     const account = yield* liveAccount(namespace, name);
     const wantedUid = secret.metadata.annotations?.[uidAnnotation];
     try {
@@ -62,12 +66,7 @@ export function startServiceAccountTokenController(context: ControllerContext): 
   function* liveAccount(namespace: string, name: string): Task<ApiObject | undefined> {
     const known = accounts.get(`${namespace}/${name}`);
     if (known !== undefined || name === '') return known;
-    try {
-      return yield* context.root.get(refs.serviceAccounts, namespace, name);
-    } catch (error) {
-      if (isNotFound(error)) return undefined;
-      throw error;
-    }
+    return yield* ignoring(isNotFound, context.root.get(refs.serviceAccounts, namespace, name));
   }
 
   function* complete(secret: Secret, account: ApiObject, namespace: string): Task<void> {

@@ -4,8 +4,10 @@ import type { ApiObject, OwnerReference } from '../../../api/meta/object.ts';
 import { isNotFound, isInvalid } from '../../../client/api-error.ts';
 import type { ApiClient, Informer, ResourceRef } from '../../../client/contract.ts';
 import { RetryError } from '../../../client/controller.ts';
+import { keyOf } from '../../../client/informer.ts';
+import { strategicPatch } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
-import { controllerOf, keyOf } from './objects.ts';
+import { controllerOf } from './objects.ts';
 
 export interface Claim<T extends ApiObject> {
   readonly client: ApiClient;
@@ -69,7 +71,7 @@ export function* claimObjects<T extends ApiObject>(claim: Claim<T>): Task<readon
       metadata: { ownerReferences: [reference], uid: object.metadata.uid, ...(finalizer === undefined ? {} : { finalizers: [finalizer] }) },
     };
     try {
-      claimed.push(yield* client.patch<T>(ref, namespace, object.metadata.name, 'application/strategic-merge-patch+json', patch));
+      claimed.push(yield* client.patch<T>(ref, namespace, object.metadata.name, strategicPatch, patch));
     } catch (error) {
       if (!isNotFound(error)) throw error;
     }
@@ -87,7 +89,7 @@ function* release<T extends ApiObject>({ client, ref, reference, finalizer }: Cl
     },
   };
   try {
-    yield* client.patch(ref, object.metadata.namespace ?? '', object.metadata.name, 'application/strategic-merge-patch+json', patch);
+    yield* client.patch(ref, object.metadata.namespace ?? '', object.metadata.name, strategicPatch, patch);
   } catch (error) {
     // Gone, or it has another uid by now: nothing to release.
     if (!isNotFound(error) && !isInvalid(error)) throw error;

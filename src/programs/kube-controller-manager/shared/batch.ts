@@ -1,8 +1,7 @@
 // Doing many requests at once, as Go's controllers do with goroutines.
+import { isRequestError } from '../../../client/api-error.ts';
 import type { Host } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
-import { NetworkError } from '../../../kernel/network/network-error.ts';
-import { ApiError } from '../../../client/api-error.ts';
 
 /** Runs all of them side by side; returns the errors of those that failed. */
 export function* runConcurrently(host: Host, name: string, tasks: readonly Task<void>[]): Task<readonly Error[]> {
@@ -16,7 +15,7 @@ function* guarded(task: Task<void>, errors: Error[]): Task<void> {
   try {
     yield* task;
   } catch (error) {
-    if (!(error instanceof ApiError || error instanceof NetworkError)) throw error;
+    if (!isRequestError(error)) throw error;
     errors.push(error);
   }
 }

@@ -3,10 +3,10 @@ import type { Pod } from '../../../api/generated/core-v1.ts';
 import type { ApiObject } from '../../../api/meta/object.ts';
 import { formatTime } from '../../../api/meta/time.ts';
 import type { ApiClient, ResourceRef, WorkQueue } from '../../../client/contract.ts';
-import { startController } from '../../../client/controller.ts';
+import { runController, type PeriodicController, type QueueController } from '../../../client/controller.ts';
 import { createEventRecorder, type EventRecorder } from '../../../client/event-recorder.ts';
 import type { Flags } from '../../../client/flags.ts';
-import { startInformer, waitForSync, type RunningInformer } from '../../../client/informer.ts';
+import { startInformer, type RunningInformer } from '../../../client/informer.ts';
 import { createWorkQueue } from '../../../client/work-queue.ts';
 import type { Host } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
@@ -32,32 +32,6 @@ const indexers: Readonly<Record<string, Indexers>> = {
     service: (slice) => [`${slice.metadata.namespace ?? ''}/${slice.metadata.labels?.['kubernetes.io/service-name'] ?? ''}`],
   },
 };
-
-/** Every controller has a name, the informers that it watches, and a function that reconciles. A queue or a timer drives it. */
-export type Controller = QueueController | PeriodicController;
-
-interface ControllerBase {
-  readonly name: string;
-  /** `reconcile` is first called when these informers have synced. */
-  readonly watches: readonly RunningInformer[];
-}
-
-interface QueueController extends ControllerBase {
-  readonly queue: WorkQueue;
-  /** Keys reconciled at the same time. Default: 5. */
-  readonly workers?: number;
-  /** Default: no limit. */
-  readonly maxRetries?: number;
-  /** An ApiError, NetworkError or RetryError requeues the key with backoff. Any other error crashes the process. */
-  readonly reconcile: (key: string) => Task<void>;
-}
-
-interface PeriodicController extends ControllerBase {
-  /** The pause between two calls. */
-  readonly periodMs: number;
-  /** Must catch its own errors. */
-  readonly reconcile: () => Task<void>;
-}
 
 export class ControllerContext {
   readonly queues: WorkQueue[] = [];
@@ -121,45 +95,28 @@ export class ControllerContext {
     return queue;
   }
 
-  /** Runs the controller until the process ends. */
-  start(controller: Controller): void {
-    if ('queue' in controller) this.host.tasks.spawn(`${controller.name} start`, this.runWorkers(controller));
-    else this.host.tasks.spawn(controller.name, this.runPeriodically(controller));
+  /** Runs the controller until the process ends. A queue has 5 workers by default. */
+  start(controller: QueueController | PeriodicController): void {
+    const { host } = this;
+    host.tasks.spawn(controller.name, runController(host, 'queue' in controller ? this.withTracing(controller) : controller));
   }
 
-  private *runWorkers(controller: QueueController): Task<void> {
-    yield* waitForSync(...controller.watches);
-    this.emit({ type: 'controller.started', controller: controller.name });
-    const reconcile = controller.reconcile;
-    const emit = this.emit.bind(this);
-    const { usage } = this.host;
-    startController(this.host, {
-      name: controller.name,
-      queue: controller.queue,
-      workers: controller.workers ?? 5,
-      maxRetries: controller.maxRetries ?? Infinity,
+  private withTracing(controller: QueueController): QueueController {
+    const { name, reconcile } = controller;
+    return {
+      workers: 5,
+      ...controller,
+      onStart: () => this.emit({ type: 'controller.started', controller: name }),
+      onError: (key, { message }) => this.emit({ type: 'controller.retry', controller: name, key, message }),
       reconcile: (key) => {
-        emit({ type: 'controller.reconcile', controller: controller.name, key });
-        usage.cpuMs += 0.3;
+        this.emit({ type: 'controller.reconcile', controller: name, key });
+        this.host.usage.cpuMs += 0.3;
         return reconcile(key);
       },
-      onError: (key, error) => {
-        emit({ type: 'controller.retry', controller: controller.name, key, message: error.message });
-      },
-    });
+    };
   }
 
-  private *runPeriodically({ watches, periodMs, reconcile }: PeriodicController): Task<void> {
-    yield* waitForSync(...watches);
-    for (;;) {
-      yield* reconcile();
-      yield* this.host.clock.sleep(periodMs);
-    }
-  }
-
-  /**
-   * Lets the time pass that a sync over so many objects takes. Changes that arrive meanwhile are handled together, as on a real processor.
-   */
+  /** Sleeps for the CPU time of a sync over this many objects, so that changes arriving meanwhile are handled together. */
   *workOn(objects: number): Task<void> {
     if (objects > 100) yield* this.host.clock.sleep(objects / 10);
   }

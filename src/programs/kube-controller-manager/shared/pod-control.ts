@@ -5,8 +5,8 @@ import type { ApiObject, OwnerReference } from '../../../api/meta/object.ts';
 import { isNotFound, isNamespaceTerminating } from '../../../client/api-error.ts';
 import type { ApiClient } from '../../../client/contract.ts';
 import type { EventRecorder } from '../../../client/event-recorder.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
-import { refs } from './objects.ts';
 
 export class PodControl {
   constructor(

@@ -3,10 +3,10 @@ import type { ControllerRevision } from '../../../api/generated/apps-v1.ts';
 import type { PodTemplateSpec } from '../../../api/generated/core-v1.ts';
 import { canonicalText, computePodTemplateHash } from '../../../api/meta/hash.ts';
 import type { ApiObject, OwnerReference } from '../../../api/meta/object.ts';
-import { isAlreadyExists, isNotFound } from '../../../client/api-error.ts';
+import { ignoring, isAlreadyExists, isNotFound } from '../../../client/api-error.ts';
 import type { ApiClient } from '../../../client/contract.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
-import { refs } from './objects.ts';
 
 export function byRevision(left: ControllerRevision, right: ControllerRevision): number {
   return left.revision - right.revision;
@@ -85,10 +85,6 @@ export function* truncateHistory(
 ): Task<void> {
   const unused = revisions.filter((revision) => !isLive(revision)).sort(byRevision);
   for (const { metadata } of unused.slice(0, Math.max(0, unused.length - limit))) {
-    try {
-      yield* client.delete(refs.controllerRevisions, metadata.namespace ?? '', metadata.name);
-    } catch (error) {
-      if (!isNotFound(error)) throw error;
-    }
+    yield* ignoring(isNotFound, client.delete(refs.controllerRevisions, metadata.namespace ?? '', metadata.name));
   }
 }

@@ -5,10 +5,10 @@ import type { ApiObject, ListOf, Status } from '../../../api/meta/object.ts';
 import { parseTime } from '../../../api/meta/time.ts';
 import { ApiError, isNotFound, isUnauthorized } from '../../../client/api-error.ts';
 import type { ApiClient, ApiStream, PatchType, RawResponse, RequestOptions, ResourceRef } from '../../../client/contract.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Host } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
 import type { RateLimit } from './rate-limit.ts';
-import { refs } from './objects.ts';
 
 const tokenSeconds = 3600;
 const namespace = 'kube-system';

@@ -3,8 +3,8 @@ import type { Pod, Service } from '../../../api/generated/core-v1.ts';
 import { matchesMap } from '../../../api/meta/labels.ts';
 import type { Informer, WorkQueue } from '../../../client/contract.ts';
 import { canonicalText } from '../../../api/meta/hash.ts';
-import { keyOf } from './objects.ts';
 import { findCondition } from '../../../api/meta/conditions.ts';
+import { keyOf } from '../../../client/informer.ts';
 import { isReady, isTerminal, isTerminating } from './pods.ts';
 
 export function selectsPods(service: Service): boolean {

@@ -2,11 +2,8 @@
 import type { Node, Taint, Toleration } from '../../../api/generated/core-v1.ts';
 import type { ApiClient } from '../../../client/contract.ts';
 import { isConflict } from '../../../client/api-error.ts';
+import { refs, strategicPatch } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
-import { refs } from './objects.ts';
-
-export const notReady = 'node.kubernetes.io/not-ready';
-export const unreachable = 'node.kubernetes.io/unreachable';
 
 export function toleratesTaint({ key = '', operator = 'Equal', value = '', effect = '' }: Toleration, taint: Taint): boolean {
   if (effect !== '' && effect !== taint.effect) return false;
@@ -26,7 +23,7 @@ export function* changeTaints(client: ApiClient, name: string, change: (taints: 
     const after = change(before);
     if (after === before) return;
     try {
-      yield* client.patch(refs.nodes, '', name, 'application/strategic-merge-patch+json', {
+      yield* client.patch(refs.nodes, '', name, strategicPatch, {
         metadata: { resourceVersion: node.metadata.resourceVersion },
         spec: { taints: after.length === 0 ? null : after },
       });

@@ -2,11 +2,12 @@
 import type { Node, Pod, Taint } from '../../../api/generated/core-v1.ts';
 import { setCondition, type Condition } from '../../../api/meta/conditions.ts';
 import type { ApiObject } from '../../../api/meta/object.ts';
-import { isNotFound, ApiError } from '../../../client/api-error.ts';
+import { isNotFound, isRequestError } from '../../../client/api-error.ts';
+import { keyOf } from '../../../client/informer.ts';
+import { refs, strategicPatch } from '../../../client/resources.ts';
 import type { Task, TaskHandle } from '../../../kernel/task.ts';
-import { NetworkError } from '../../../kernel/network/network-error.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { keyOf, refs, splitKey } from '../shared/objects.ts';
+import { splitKey } from '../shared/objects.ts';
 import { computeStayMs } from './decide.ts';
 
 interface Scheduled {
@@ -73,13 +74,13 @@ export function startTaintEvictionController(context: ControllerContext): void {
     scheduled.set(key, { createdMs, dueMs: context.nowMs() + afterMs, task });
   }
 
-  function cancel(key: string, tell: boolean): void {
+  function cancel(key: string, recordsEvent: boolean): void {
     const before = scheduled.get(key);
     if (before === undefined) return;
     scheduled.delete(key);
     if (before.task.done) return;
     before.task.cancel();
-    if (tell) recorder.event(podRef(key), 'Normal', 'TaintManagerEviction', `Cancelling deletion of Pod ${key}`);
+    if (recordsEvent) recorder.event(podRef(key), 'Normal', 'TaintManagerEviction', `Cancelling deletion of Pod ${key}`);
   }
 
   function* evictLater(key: string, afterMs: number): Task<void> {
@@ -91,7 +92,7 @@ export function startTaintEvictionController(context: ControllerContext): void {
         return;
       } catch (error) {
         if (isNotFound(error)) return;
-        if (!(error instanceof ApiError || error instanceof NetworkError)) throw error;
+        if (!isRequestError(error)) throw error;
         yield* host.clock.sleep(10);
       }
     }
@@ -115,7 +116,7 @@ export function startTaintEvictionController(context: ControllerContext): void {
         refs.pods,
         namespace,
         name,
-        'application/strategic-merge-patch+json',
+        strategicPatch,
         { metadata: { uid: pod.metadata.uid }, status: { conditions: [added] } },
         { subresource: 'status' },
       );

@@ -2,10 +2,12 @@
 import type { Job } from '../../../api/generated/batch-v1.ts';
 import { parseTime } from '../../../api/meta/time.ts';
 import { isNotFound } from '../../../client/api-error.ts';
+import { keyOf } from '../../../client/informer.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { isFinished } from '../job/decide.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { keyOf, refs, splitKey } from '../shared/objects.ts';
+import { splitKey } from '../shared/objects.ts';
 
 export function startTtlAfterFinishedController(context: ControllerContext): void {
   const client = context.client('ttl-after-finished-controller');

@@ -1,9 +1,9 @@
 // Tells each node, by an annotation, how long it may keep Secrets and ConfigMaps without asking: longer in big clusters.
 import type { Node } from '../../../api/generated/core-v1.ts';
-import { isNotFound } from '../../../client/api-error.ts';
+import { ignoring, isNotFound } from '../../../client/api-error.ts';
+import { refs, strategicPatch } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { refs } from '../shared/objects.ts';
 
 const annotation = 'node.alpha.kubernetes.io/ttl';
 const steps: readonly (readonly [nodes: number, seconds: number])[] = [
@@ -30,13 +30,12 @@ export function startTtlController(context: ControllerContext): void {
   function* reconcile(name: string): Task<void> {
     const node = nodes.get(name);
     if (node === undefined || node.metadata.annotations?.[annotation] === wanted()) return;
-    try {
-      yield* client.patch(refs.nodes, '', name, 'application/strategic-merge-patch+json', {
+    yield* ignoring(
+      isNotFound,
+      client.patch(refs.nodes, '', name, strategicPatch, {
         metadata: { annotations: { [annotation]: wanted() } },
-      });
-    } catch (error) {
-      if (!isNotFound(error)) throw error;
-    }
+      }),
+    );
   }
 
   context.start({ name: 'ttl', queue, workers: 5, watches: [nodes], reconcile });

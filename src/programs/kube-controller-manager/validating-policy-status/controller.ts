@@ -3,9 +3,9 @@ import { typeCheck } from '../../../api/admissionregistration/type-check.ts';
 import type { AdmissionPolicy } from '../../../api/admissionregistration/types.ts';
 import { isConflict, isNotFound } from '../../../client/api-error.ts';
 import { RetryError } from '../../../client/controller.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { refs } from '../shared/objects.ts';
 
 export function startValidatingPolicyStatusController(context: ControllerContext): void {
   const name = 'validatingadmissionpolicy-status-controller';

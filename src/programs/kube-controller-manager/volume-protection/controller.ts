@@ -4,9 +4,10 @@ import type { ApiObject } from '../../../api/meta/object.ts';
 import { isConflict, isNotFound } from '../../../client/api-error.ts';
 import type { ApiClient, ResourceRef } from '../../../client/contract.ts';
 import { RetryError } from '../../../client/controller.ts';
+import { keyOf } from '../../../client/informer.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { keyOf, refs } from '../shared/objects.ts';
 import { claimsOf } from '../shared/pods.ts';
 
 /** A claim is in use as long as a pod that mounts it is on a node. */

@@ -1,6 +1,7 @@
 // kubeadm join: adds this machine to a cluster, as a worker or (--control-plane) as one more master with its own etcd member.
 import { isApiError } from '../../../client/api-error.ts';
 import type { ApiClient } from '../../../client/contract.ts';
+import { refs } from '../../../client/resources.ts';
 import { NetworkError } from '../../../kernel/network/network-error.ts';
 import type { ExitCode } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
@@ -10,7 +11,7 @@ import { encodeBase64 } from '../../../api/meta/base64.ts';
 import { encodeCertificate } from '../../../wire/tls-handshake.ts';
 import { isToken } from '../bootstrap-tokens.ts';
 import { kubeconfigFor, kubeconfigSpecs, kubernetesFolder, machineCertificateFiles, pkiFolder } from '../certificates.ts';
-import { configMapsRef, fetchPlan } from '../cluster-plan-source.ts';
+import { fetchPlan } from '../cluster-plan-source.ts';
 import type { ClusterPlan } from '../cluster-plan.ts';
 import { Failure, type Context } from '../context.ts';
 import { discover, type Discovered } from '../discovery.ts';
@@ -19,7 +20,7 @@ import type { KubeadmEvent } from '../events.ts';
 import { bootstrapKubeconfigPath, controlPlaneTaint, kubeletKubeconfigPath, startKubelet } from '../kubelet-service.ts';
 import { manifestPath, manifestText } from '../manifests.ts';
 import { fileAvailable, portFree, preflight, runtimeRuns } from '../preflight.ts';
-import { markControlPlane, nodesRef } from '../set-up.ts';
+import { markControlPlane } from '../set-up.ts';
 import { downloadCertificates } from '../shared-certificates.ts';
 import { loadSigner } from '../signer.ts';
 import { controlPlaneChecks } from './init.ts';
@@ -54,7 +55,7 @@ export function* join(context: Context): Task<ExitCode> {
   context.print('[kubelet-start] Waiting for the kubelet to perform the TLS Bootstrap');
   yield* context.waitFor('error execution phase kubelet-start', maxWaitMs, function* () {
     if (!context.host.disk.exists(kubeletKubeconfigPath)) return undefined;
-    const node = yield* context.api(kubeletKubeconfigPath).get(nodesRef, '', context.machine.name);
+    const node = yield* context.api(kubeletKubeconfigPath).get(refs.nodes, '', context.machine.name);
     return node;
   });
   context.host.disk.remove(bootstrapKubeconfigPath);
@@ -68,7 +69,7 @@ function* readCluster(api: ApiClient): Task<{ readonly plan: ClusterPlan; readon
   try {
     const plan = yield* fetchPlan(api);
     const map = yield* api.get<ApiObject & { readonly data?: Readonly<Record<string, string>> }>(
-      configMapsRef,
+      refs.configMaps,
       'kube-system',
       'kubelet-config',
     );
@@ -164,7 +165,7 @@ const addressOf = (url: string): string => url.replace(/^https?:\/\//, '').repla
 export function* etcdEndpoints(context: Context, timeoutMs = maxWaitMs): Task<readonly string[]> {
   const api = context.api(`${kubernetesFolder}/admin.conf`);
   const pods = yield* context.waitFor('could not list etcd pods', timeoutMs, () =>
-    api.list({ group: '', version: 'v1', resource: 'pods' }, 'kube-system', {
+    api.list(refs.pods, 'kube-system', {
       query: { labelSelector: 'component=etcd,tier=control-plane' },
     }),
   );

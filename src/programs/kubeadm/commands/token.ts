@@ -1,12 +1,13 @@
 // kubeadm token create | list | delete | generate
 import { isAlreadyExists, isNotFound } from '../../../client/api-error.ts';
 import type { ApiClient } from '../../../client/contract.ts';
+import { refs } from '../../../client/resources.ts';
 import { loadCertificates } from '../../../wire/tls-handshake.ts';
 import { authorityPin } from '../../../wire/bootstrap-signature.ts';
 import { formatTime } from '../../../api/meta/time.ts';
 import type { ExitCode } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
-import { generateToken, isToken, listTokens, nodeTokenGroup, secretsRef, tokenSecret, type BootstrapToken } from '../bootstrap-tokens.ts';
+import { generateToken, isToken, listTokens, nodeTokenGroup, tokenSecret, type BootstrapToken } from '../bootstrap-tokens.ts';
 import { pkiFolder } from '../certificates.ts';
 import { fetchPlan } from '../cluster-plan-source.ts';
 import { Failure, type Context } from '../context.ts';
@@ -19,7 +20,7 @@ export function* createToken(context: Context, api: ApiClient, text: string, ttl
   const expiresMs = ttlMs === 0 ? undefined : context.host.clock.wallMs() + ttlMs;
   const token: BootstrapToken = { id, secret, expiresMs, usages: ['authentication', 'signing'], description, groups: [nodeTokenGroup] };
   try {
-    yield* api.create(secretsRef, 'kube-system', tokenSecret(token));
+    yield* api.create(refs.secrets, 'kube-system', tokenSecret(token));
   } catch (error) {
     if (isAlreadyExists(error)) throw new Failure(`a token with id "${id}" already exists`);
     throw error;
@@ -73,7 +74,7 @@ export function* tokenDelete(context: Context): Task<ExitCode> {
     if (!/^[a-z0-9]{6}$/.test(id))
       throw new Failure(`given token didn't match pattern "\\\\A([a-z0-9]{6})\\\\z" or "\\\\A([a-z0-9]{6})\\\\.([a-z0-9]{16})\\\\z"`);
     try {
-      yield* api.delete(secretsRef, 'kube-system', `bootstrap-token-${id}`);
+      yield* api.delete(refs.secrets, 'kube-system', `bootstrap-token-${id}`);
     } catch (error) {
       if (!isNotFound(error)) throw error;
       throw new Failure(`failed to delete bootstrap token "${id}": secrets "bootstrap-token-${id}" not found`);

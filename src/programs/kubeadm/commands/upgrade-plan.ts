@@ -1,6 +1,7 @@
 // kubeadm upgrade plan: the current and the target versions.
 import type { Pod } from '../../../api/generated/core-v1.ts';
 import type { ApiObject } from '../../../api/meta/object.ts';
+import { refs } from '../../../client/resources.ts';
 import type { ExitCode } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { parseVersion, releaseOf, releases } from '../../images/releases.ts';
@@ -35,11 +36,7 @@ export function* upgradePlan(context: Context): Task<ExitCode> {
   for (const component of ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'])
     rows.push(...rowsOf(component, yield* componentPods(api, component), context.version));
   const after = releaseOf(context.version);
-  const addon = yield* api.get<ApiObject & { readonly spec?: { readonly template?: Pod } }>(
-    { group: 'apps', version: 'v1', resource: 'deployments' },
-    systemNamespace,
-    'coredns',
-  );
+  const addon = yield* api.get<ApiObject & { readonly spec?: { readonly template?: Pod } }>(refs.deployments, systemNamespace, 'coredns');
   rows.push(
     ['kube-proxy', '', cluster.slice(1), context.version],
     ['CoreDNS', '', tagOf((addon.spec?.template ?? addon) as Pod), tag(after.corednsImage)],

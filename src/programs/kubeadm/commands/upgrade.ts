@@ -1,11 +1,11 @@
 // kubeadm upgrade plan | apply VERSION | node: one minor version at a time, the first master by apply, every other machine by node.
 import type { ApiClient } from '../../../client/contract.ts';
+import { mergePatch, refs } from '../../../client/resources.ts';
 import type { ExitCode } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { parseVersion } from '../../images/releases.ts';
 import { joinObjects } from '../addons.ts';
 import { clusterConfigurationText, makePlan } from '../cluster-configuration.ts';
-import { configMapsRef } from '../cluster-plan-source.ts';
 import type { ClusterPlan } from '../cluster-plan.ts';
 import { Failure, type Context } from '../context.ts';
 import type { KubeadmEvent } from '../events.ts';
@@ -80,7 +80,7 @@ function* finishUpgrade(context: Context, plan: ClusterPlan): Task<void> {
   const api = context.api();
   context.print('[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace');
   yield* context.waitFor('error execution phase upload-config/kubeadm', 60_000, () =>
-    api.patch(configMapsRef, systemNamespace, 'kubeadm-config', 'application/merge-patch+json', {
+    api.patch(refs.configMaps, systemNamespace, 'kubeadm-config', mergePatch, {
       data: { ClusterConfiguration: clusterConfigurationText(plan) },
     }),
   );

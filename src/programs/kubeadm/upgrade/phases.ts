@@ -1,12 +1,13 @@
 // The phases that `upgrade apply` and `upgrade node` share, other than the static pods.
 import type { ApiObject } from '../../../api/meta/object.ts';
 import type { ApiClient, ResourceRef } from '../../../client/contract.ts';
+import { refs, strategicPatch } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { releaseOf } from '../../images/releases.ts';
 import { pullImages } from '../commands/small-commands.ts';
 import { kubernetesFolder } from '../certificates.ts';
 import { kubeletConfigPath } from '../cluster-configuration.ts';
-import { configMapsRef, fetchPlan } from '../cluster-plan-source.ts';
+import { fetchPlan } from '../cluster-plan-source.ts';
 import type { ClusterPlan } from '../cluster-plan.ts';
 import { Failure, type Context } from '../context.ts';
 import { manifestPath } from '../manifests.ts';
@@ -63,7 +64,7 @@ export function* pullForUpgrade(context: Context, version: string): Task<void> {
 export function* upgradeKubeletConfig(context: Context, api: ApiClient): Task<void> {
   const { disk } = context.host;
   const map = yield* api.get<ApiObject & { readonly data?: Readonly<Record<string, string>> }>(
-    configMapsRef,
+    refs.configMaps,
     systemNamespace,
     'kubelet-config',
     { timeoutMs: 10_000 },
@@ -88,13 +89,13 @@ const addons: readonly {
 }[] = [
   {
     label: 'CoreDNS',
-    ref: { group: 'apps', version: 'v1', resource: 'deployments' },
+    ref: refs.deployments,
     name: 'coredns',
     image: (version) => releaseOf(version).corednsImage,
   },
   {
     label: 'kube-proxy',
-    ref: { group: 'apps', version: 'v1', resource: 'daemonsets' },
+    ref: refs.daemonSets,
     name: 'kube-proxy',
     image: (version) => `registry.k8s.io/kube-proxy:${version}`,
   },
@@ -110,7 +111,7 @@ export function* upgradeAddons(context: Context, api: ApiClient, version: string
     return;
   }
   for (const { label, ref, name, image } of addons) {
-    yield* api.patch(ref, systemNamespace, name, 'application/strategic-merge-patch+json', {
+    yield* api.patch(ref, systemNamespace, name, strategicPatch, {
       spec: { template: { spec: { containers: [{ name, image: image(version) }] } } },
     });
     context.print(`[addons] Applied essential addon: ${label}`);

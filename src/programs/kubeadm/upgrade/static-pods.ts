@@ -3,6 +3,7 @@
 import type { ApiClient } from '../../../client/contract.ts';
 import { civilTime } from '../../../api/meta/time.ts';
 import { parseYaml } from '../../../api/yaml/parse-yaml.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { renewCertificate } from '../commands/certs.ts';
 import { kubernetesFolder } from '../certificates.ts';
@@ -11,7 +12,7 @@ import { Failure, type Context } from '../context.ts';
 import { EtcdMembers } from '../etcd-members.ts';
 import { controlPlaneComponents, manifestFolder, manifestPath, manifestText, type ControlPlaneComponent } from '../manifests.ts';
 import { loadSigner } from '../signer.ts';
-import { componentPods, podsRef, systemNamespace } from './versions.ts';
+import { componentPods, systemNamespace } from './versions.ts';
 
 const timeoutMs = 300_000;
 
@@ -115,7 +116,7 @@ function* upgradeComponent(
 }
 
 function* mirrorHash(api: ApiClient, component: ControlPlaneComponent, node: string): Task<string | undefined> {
-  const pod = yield* api.get(podsRef, systemNamespace, `${component}-${node}`, { timeoutMs: 10_000 });
+  const pod = yield* api.get(refs.pods, systemNamespace, `${component}-${node}`, { timeoutMs: 10_000 });
   return pod.metadata.annotations?.['kubernetes.io/config.hash'];
 }
 

@@ -2,13 +2,12 @@
 import type { Pod } from '../../../api/generated/core-v1.ts';
 import type { ApiObject } from '../../../api/meta/object.ts';
 import { isConditionTrue, type Condition } from '../../../api/meta/conditions.ts';
-import type { ApiClient, ResourceRef } from '../../../client/contract.ts';
+import type { ApiClient } from '../../../client/contract.ts';
+import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { parseVersion } from '../../images/releases.ts';
 import { Failure } from '../context.ts';
-import { nodesRef } from '../set-up.ts';
 
-export const podsRef: ResourceRef = { group: '', version: 'v1', resource: 'pods' };
 export const systemNamespace = 'kube-system';
 
 type Node = ApiObject & {
@@ -32,7 +31,7 @@ export interface NodeFacts {
 }
 
 export function* nodeFacts(api: ApiClient): Task<readonly NodeFacts[]> {
-  const { items } = yield* api.list<Node>(nodesRef, '');
+  const { items } = yield* api.list<Node>(refs.nodes, '');
   return items.map((node) => ({
     name: node.metadata.name,
     kubelet: node.status?.nodeInfo?.kubeletVersion ?? '',
@@ -45,7 +44,7 @@ export const tagOf = (pod: Pod): string => /:([^:/]+)$/.exec(pod.spec?.container
 
 /** A component's pods, by node. */
 export function* componentPods(api: ApiClient, component: string): Task<readonly Pod[]> {
-  const { items } = yield* api.list<Pod>(podsRef, systemNamespace, { query: { labelSelector: `component=${component}` } });
+  const { items } = yield* api.list<Pod>(refs.pods, systemNamespace, { query: { labelSelector: `component=${component}` } });
   return [...items].sort((a, b) => ((a.spec?.nodeName ?? '') < (b.spec?.nodeName ?? '') ? -1 : 1));
 }
 

@@ -1,4 +1,5 @@
 // kubectl apply: client side (three-way patch against the last applied configuration) and server side.
+import { lastAppliedAnnotation } from '../../../api/meta/well-known.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { ApiError } from '../../../client/api-error.ts';
 import { matchesSelector, parseSelector } from '../../../api/meta/labels.ts';
@@ -19,7 +20,6 @@ import { editLastApplied, setLastApplied, viewLastApplied } from './last-applied
 import { configurationOf, withoutResourceVersion, withLastApplied } from './create/create-object.ts';
 import { patchLocally } from './patch.ts';
 
-export const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration';
 const clientManager = 'kubectl-client-side-apply';
 
 export const applyCommand: Command = {
@@ -165,9 +165,9 @@ function* applyOne(k: Kubectl, info: Info, say: PrintOperation): Task<void> {
     }
     return say(named(created, info), `created${suffix}`);
   }
-  if (live.metadata?.annotations?.[lastApplied] === undefined) {
+  if (live.metadata?.annotations?.[lastAppliedAnnotation] === undefined) {
     k.warn(
-      `resource ${info.mapping.resource}/${info.name} is missing the ${lastApplied} annotation which is required by kubectl apply. ` +
+      `resource ${info.mapping.resource}/${info.name} is missing the ${lastAppliedAnnotation} annotation which is required by kubectl apply. ` +
         'kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. ' +
         'The missing annotation will be patched automatically.',
     );
@@ -214,7 +214,7 @@ function describeInfo(info: Info): string {
 
 /** The patch from the live object to the file. With `noted` it also updates the last-applied annotation. */
 export function computePatch(info: Info, live: Any, noted = true): { type: string; patch: Any; isEmpty: boolean } {
-  const text: unknown = live.metadata?.annotations?.[lastApplied];
+  const text: unknown = live.metadata?.annotations?.[lastAppliedAnnotation];
   let original: JsonObject | undefined;
   if (typeof text === 'string') {
     try {
@@ -264,9 +264,9 @@ function* serverSide(k: Kubectl, info: Info, say: PrintOperation): Task<void> {
   const { flags } = k;
   const dryRun = dryRunOf(k);
   const metadata = { ...info.object.metadata };
-  if (metadata.annotations !== undefined && Object.hasOwn(metadata.annotations, lastApplied)) {
+  if (metadata.annotations !== undefined && Object.hasOwn(metadata.annotations, lastAppliedAnnotation)) {
     metadata.annotations = { ...metadata.annotations };
-    delete metadata.annotations[lastApplied];
+    delete metadata.annotations[lastAppliedAnnotation];
   }
   let applied: Any;
   try {
@@ -338,7 +338,7 @@ export function* findPrunable(k: Kubectl, kept: readonly Info[]): Task<Prunable[
     );
     for (const object of list)
       if (
-        object.metadata.annotations?.[lastApplied] !== undefined &&
+        object.metadata.annotations?.[lastAppliedAnnotation] !== undefined &&
         !names.has(`${kindName(place.mapping)}/${place.namespace}/${object.metadata.name}`)
       )
         found.push({ ...place, object });

@@ -1,4 +1,5 @@
 // kubectl apply view-last-applied | set-last-applied | edit-last-applied: the configuration that an apply left on an object.
+import { lastAppliedAnnotation } from '../../../api/meta/well-known.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { printYaml } from '../../../api/yaml/print-yaml.ts';
 import { parseYaml } from '../../../api/yaml/parse-yaml.ts';
@@ -15,10 +16,8 @@ import { dryRunOf, dryRunSuffix, fetchTargets, patchObject } from './act.ts';
 import { withLastApplied } from './create/create-object.ts';
 import { editText } from './edit.ts';
 
-const annotation = 'kubectl.kubernetes.io/last-applied-configuration';
-
 function configurationOf(info: Info): string {
-  const text: unknown = info.object.metadata?.annotations?.[annotation];
+  const text: unknown = info.object.metadata?.annotations?.[lastAppliedAnnotation];
   if (typeof text !== 'string') throw new CommandError(`no last-applied-configuration annotation found on resource: ${info.name}`);
   return text;
 }
@@ -44,7 +43,7 @@ export const viewLastApplied: Command = {
     const { infos, errors } = yield* fetchTargets(k, flags.args, { selectAll: true });
     throwAll(errors);
     for (const info of infos) {
-      const text: unknown = info.object.metadata?.annotations?.[annotation];
+      const text: unknown = info.object.metadata?.annotations?.[lastAppliedAnnotation];
       // As kubectl: an object that was never applied has nothing to show, and that is no error.
       if (typeof text !== 'string') continue;
       const value: Any = JSON.parse(text);
@@ -54,7 +53,7 @@ export const viewLastApplied: Command = {
 };
 
 function annotationPatch(object: Any): Any {
-  return { metadata: { annotations: { [annotation]: withLastApplied(object).metadata.annotations[annotation] } } };
+  return { metadata: { annotations: { [lastAppliedAnnotation]: withLastApplied(object).metadata.annotations[lastAppliedAnnotation] } } };
 }
 
 export const setLastApplied: Command = {
@@ -75,13 +74,13 @@ export const setLastApplied: Command = {
     throwAll(errors);
     for (const info of infos) {
       const live: Any = yield* k.call('GET', k.path(info.mapping, info.namespace, info.name));
-      if (live.metadata?.annotations?.[annotation] === undefined && !flags.bool('create-annotation'))
+      if (live.metadata?.annotations?.[lastAppliedAnnotation] === undefined && !flags.bool('create-annotation'))
         throw new CommandError(
           'no last-applied-configuration annotation found on resource: ' +
             `${info.name}, to create the annotation, run the command with --create-annotation`,
         );
       const patch = annotationPatch(info.object);
-      if (live.metadata.annotations?.[annotation]?.trim() === patch.metadata.annotations[annotation].trim()) {
+      if (live.metadata.annotations?.[lastAppliedAnnotation]?.trim() === patch.metadata.annotations[lastAppliedAnnotation].trim()) {
         k.line(`set-last-applied ${info.name}: no changes required.`);
         continue;
       }

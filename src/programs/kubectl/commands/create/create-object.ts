@@ -1,4 +1,5 @@
 // Sends a new object, or only shows it (--dry-run=client), and prints the result.
+import { lastAppliedAnnotation } from '../../../../api/meta/well-known.ts';
 import type { Task } from '../../../../kernel/task.ts';
 import { CommandError, messageOf } from '../../errors.ts';
 import { goJson } from '../../go-text.ts';
@@ -21,18 +22,19 @@ export interface CreateSettings {
   readonly manager?: string;
 }
 
-const note = 'kubectl.kubernetes.io/last-applied-configuration';
-
 /** The object as apply compares it: always with an annotations map, and without the last-applied annotation. */
 export function configurationOf(object: Any): Any {
-  const { [note]: _, ...annotations } = object.metadata?.annotations ?? {};
+  const { [lastAppliedAnnotation]: _, ...annotations } = object.metadata?.annotations ?? {};
   return { ...object, metadata: { ...object.metadata, annotations } };
 }
 
 /** With --save-config, as `kubectl apply` would leave it. */
 export function withLastApplied(object: Any): Any {
   const bare = configurationOf(object);
-  return { ...bare, metadata: { ...bare.metadata, annotations: { ...bare.metadata.annotations, [note]: `${goJson(bare)}\n` } } };
+  return {
+    ...bare,
+    metadata: { ...bare.metadata, annotations: { ...bare.metadata.annotations, [lastAppliedAnnotation]: `${goJson(bare)}\n` } },
+  };
 }
 
 /** Removes resourceVersion, which a new object must not have. */

@@ -1,4 +1,5 @@
 // kubectl rollout history | undo | pause | resume | restart
+import { lastAppliedAnnotation, revisionAnnotation } from '../../../../api/meta/well-known.ts';
 import type { Task } from '../../../../kernel/task.ts';
 import { formatTime } from '../../../../api/meta/time.ts';
 import { dryRunFlag, fieldManagerFlag, fileFlags, outputFlags, selectorFlag, type Command } from '../../command.ts';
@@ -21,11 +22,9 @@ import {
   replicaSetMapping,
   selectorText,
 } from '../act.ts';
-import { lastApplied } from '../apply.ts';
 import { rolloutStatus } from './status.ts';
 
 const changeCause = 'kubernetes.io/change-cause';
-const revisionAnnotation = 'deployment.kubernetes.io/revision';
 const targetFlags = [...fileFlags, ...outputFlags, selectorFlag, dryRunFlag];
 
 function requireTarget(k: Kubectl): void {
@@ -152,10 +151,10 @@ const undo: Command = {
     for (const info of infos) {
       try {
         requireKind(info, 'rollbacker');
-        if (info.object.metadata.annotations?.[lastApplied] !== undefined) {
+        if (info.object.metadata.annotations?.[lastAppliedAnnotation] !== undefined) {
           k.warn(
             `resource ${info.mapping.resource}/${info.name} was previously managed with 'kubectl apply'. ` +
-              `Rolling back will not update the ${lastApplied} annotation, which may cause unexpected behavior on future ` +
+              `Rolling back will not update the ${lastAppliedAnnotation} annotation, which may cause unexpected behavior on future ` +
               `'kubectl apply' operations. Consider using 'kubectl apply' with your previous configuration file instead.`,
           );
         }
