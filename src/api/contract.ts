@@ -1,5 +1,4 @@
-// The declaration of a kind: everything the API server, kubectl and the editor need to know about it. One small file per kind makes one of
-// these.
+// The declaration of a kind: everything that the API server, kubectl and the editor need to know about it.
 import type { Decoded } from './meta/decode.ts';
 import type { ApiObject, Json } from './meta/object.ts';
 import type { PatchSchema } from './meta/patch/schema.ts';

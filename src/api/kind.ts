@@ -146,7 +146,7 @@ export function declareKind<T extends ApiObject>(parts: KindParts<T>): KindDecla
     return withGeneration(next, changed ? before + 1 : before);
   };
   const prepareForStatusUpdate = (object: T, old: T): T => {
-    // Only the status is taken (and of the metadata what controllers may set with it).
+    // Take only the status, and the metadata that controllers may set with it.
     const next = {
       ...old,
       metadata: object.metadata,

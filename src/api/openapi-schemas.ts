@@ -130,7 +130,7 @@ function shapeSchema(shape: Shape, dialect: OpenApiDialect, used: Set<string>): 
   }
 }
 
-/** Version 3 cannot say anything beside a $ref, so refs with a default or description stand in allOf. */
+/** OpenAPI v3 allows nothing beside a $ref, so a ref with a default or description is wrapped in allOf. */
 function inner(shape: Shape, dialect: OpenApiDialect, used: Set<string>): Node {
   const schema = shapeSchema(shape, dialect, used);
   if (dialect === 'v2') return schema;

@@ -1,4 +1,4 @@
-// Writes of statuses that the API server refuses, kind by kind, in its words.
+// Writes of statuses that the API server refuses, kind by kind, with its messages.
 import { describe, expect, it } from 'vitest';
 import type { ApiObject } from './meta/object.ts';
 import { kinds } from './registry.ts';

@@ -1,4 +1,4 @@
-// Records Kubernetes Events about objects: sent in the background, repeated ones counted, floods dropped, as client-go does.
+// Records Kubernetes Events in the background. Like client-go, it counts repeated events and drops floods.
 import { definedFields } from '../api/meta/defined-fields.ts';
 import { formatMicroTime, formatTime } from '../api/meta/time.ts';
 import type { ApiObject } from '../api/meta/object.ts';

@@ -1,4 +1,4 @@
-// Leader election on a coordination Lease, as client-go does it: one holder is active, the others look every few seconds.
+// Leader election on a Lease, as in client-go: one holder is active, and the others check the Lease every few seconds.
 import type { Lease } from '../api/generated/coordination-v1.ts';
 import { formatMicroTime } from '../api/meta/time.ts';
 import type { Host } from '../kernel/host.ts';

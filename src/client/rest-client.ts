@@ -213,7 +213,7 @@ class RestClient implements ClosableApiClient {
         response = yield* this.http.call(request, callOptions);
         this.count(method, response.status);
       } catch (error) {
-        // As client-go: a GET whose connection broke is asked again after a second.
+        // Like client-go, retry a GET after a second if its connection broke.
         const again =
           error instanceof NetworkError &&
           error.code === 'ECONNRESET' &&

@@ -180,7 +180,7 @@ function violate(host: Host, text: string): void {
   host.trace.emit<CheckerClientEvent>({ type: 'checker.violation', text });
 }
 
-/** After the faults: everything that was acknowledged is there. */
+/** Checks after the faults that every acknowledged write still exists. */
 function* verifyAcknowledged(host: Host, shared: Shared): Task<number> {
   const api = connect(host, '');
   for (let attempt = 0; attempt < 300; attempt++) {

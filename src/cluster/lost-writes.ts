@@ -14,7 +14,7 @@ export interface WrittenVersion {
   readonly value: unknown;
 }
 
-/** `histories` of keys up to the disaster; `snapshotRevision` as `etcdutl snapshot status` says. In the order of keys. */
+/** The writes that a snapshot lacks, in key order. `snapshotRevision` is the one that `etcdutl snapshot status` prints. */
 export function lostWrites(
   histories: Iterable<readonly [key: string, versions: readonly WrittenVersion[]]>,
   snapshotRevision: number,

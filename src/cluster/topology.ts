@@ -1,4 +1,4 @@
-// Which machines a cluster has and what each is for: plain data that presets fill and everything else reads.
+// A cluster's machines and their roles, as plain data. Presets create it.
 import type { Provider } from '../programs/cloud/providers.ts';
 import type { RuntimeName } from '../wire/runtimes.ts';
 

@@ -50,7 +50,7 @@ export interface User {
   readonly gid: number;
   /** Supplementary groups. */
   readonly groups: readonly number[];
-  /** A setuid binary makes no difference (prctl PR_SET_NO_NEW_PRIVS). */
+  /** Setuid binaries gain no privileges (prctl PR_SET_NO_NEW_PRIVS). */
   readonly noNewPrivileges?: boolean;
   /** A seccomp filter is installed. /proc/self/status shows it; no call is refused. */
   readonly hasSeccomp?: boolean;
@@ -197,7 +197,7 @@ export interface SpawnOptions {
   /** A network namespace made by `createNamespace`; default the machine's own. */
   readonly namespace?: string;
   readonly hostname?: string;
-  /** Where the process's files are: `root` is the machine's folder that it sees as `/` (default `/`), mounts shadow parts of it. */
+  /** The machine's folder that the process sees as `/` (default `/`). `mounts` cover parts of it. */
   readonly root?: string;
   readonly mounts?: readonly {
     readonly path: string;
@@ -353,7 +353,7 @@ export interface OperatingSystem {
   /** Returns false if `mountTmpfs` mounted nothing there. */
   unmount(path: string): boolean;
   createNamespace(name: string): void;
-  /** Ends everything that listens or is connected there; processes in it are not killed. */
+  /** Closes the namespace's listeners and connections. Its processes keep running. */
   deleteNamespace(name: string): void;
   namespaces(): readonly string[];
   addAddress(namespace: string, address: string): void;

@@ -96,7 +96,7 @@ export class LessonRun {
     if (step?.ask !== undefined) this.answers.set(step.id, values);
   }
 
-  /** The guess that the present step has to do with: made in it, or answered by it. */
+  /** The guess that the current step asks for or answers. */
   guess(isStepDone: boolean): Guess | undefined {
     const { steps } = this.lesson;
     for (let at = Math.min(this.index, steps.length - 1); at >= 0; at--) {

@@ -52,7 +52,7 @@ export interface LessonStep {
   readonly solution: readonly Action[];
   /** Other ways that are right too. */
   readonly also: readonly (readonly Action[])[];
-  /** Ways that look right and are not; the named check stays red. */
+  /** Plausible but wrong solutions. The named check must stay red. */
   readonly wrong: readonly { readonly do: readonly Action[]; readonly staysRed: string }[];
 }
 
@@ -109,7 +109,7 @@ export interface LessonCheck {
 
 export type Comparison = { readonly op: '=' | '>=' | '<=' | '>' | '<' | '!='; readonly value: number };
 
-/** The vocabulary: one word each. It grows by reviewed words, never by code. */
+/** The kinds of checks. A lesson can only name one of these; it cannot bring code. */
 export type CheckBody =
   /** A Deployment has this many ready replicas. */
   | { readonly word: 'ready'; readonly deployment: string; readonly namespace: string; readonly count: Comparison }

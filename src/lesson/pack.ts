@@ -5,7 +5,7 @@ import { decodeBase64Bytes, encodeBase64Bytes } from '../api/meta/base64.ts';
 import type { Lesson, Parsed } from './lesson.ts';
 import { parseLesson, type LessonFiles } from './parse-lesson.ts';
 
-/** Of all files together. A link that inflates to more is cut off there and fails to parse. */
+/** The limit for all files together. A link that inflates to more is truncated and fails to parse. */
 const maxBytes = 256 * 1024;
 
 export const filesSchema = v.record(v.string(), v.string());

@@ -43,7 +43,7 @@ const words = [
 /** Placeholder for an invalid check whose problem is already reported. */
 const nothing: CheckBody = { word: 'moment', key: '', params: {} };
 
-/** The vocabulary's words, each with its own fields. */
+/** Reads the fields that belong to the check's kind. */
 export function readBody(check: Reader): CheckBody {
   const word = check.keys().find((key) => words.includes(key));
   if (word === undefined) {

@@ -1,4 +1,4 @@
-// Reads values of lesson.yaml, each with its place, so that every problem is told with its line.
+// Reads the values of lesson.yaml with their positions, so that every problem names its line.
 import { isMap, isSeq, type LineCounter, type Node, type Pair } from 'yaml';
 import type { Comparison } from './lesson.ts';
 import type { Problem } from './problem.ts';

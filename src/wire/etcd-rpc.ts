@@ -145,3 +145,12 @@ export interface RpcError {
     | 'Unknown';
   readonly message: string;
 }
+
+/** A member as the Cluster service lists it. `id` is hexadecimal; `name` and `clientUrls` are empty until it has started. */
+export interface EtcdMember {
+  readonly id: string;
+  readonly name: string;
+  readonly peerUrls: readonly string[];
+  readonly clientUrls: readonly string[];
+  readonly isLearner: boolean;
+}

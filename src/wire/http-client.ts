@@ -52,7 +52,7 @@ function isWhole(request: RequestCall): request is HttpRequest {
   return request.query !== undefined && request.headers !== undefined;
 }
 
-/** One request's place on a connection: a wait that the reader task wakes directly with the response. */
+/** One request and its response. The caller waits on it, and the connection's reader task wakes the caller. */
 class Exchange implements Wait {
   response: HttpResponse | undefined;
   failure: NetworkError | undefined;
@@ -86,9 +86,11 @@ class Exchange implements Wait {
   }
 }
 
+/** A connection with its open requests, by stream id. */
 interface Link {
   readonly connection: Connection;
   readonly exchanges: Map<number, Exchange>;
+  /** The next stream id. Clients use odd ones, as in HTTP/2. */
   next: number;
   /** No new requests on it: the server is going away. */
   draining: boolean;
@@ -100,7 +102,8 @@ export class HttpClient {
   private readonly target: string;
   private readonly options: HttpClientOptions;
   private link: Link | undefined;
-  private dialling: { done: boolean; readonly waiters: Set<Waiter> } | undefined;
+  /** The tasks that wait for the dial in progress. */
+  private dialWaiters: Set<Waiter> | undefined;
   private closed = false;
 
   constructor(host: Host, target: string, options: HttpClientOptions = {}) {
@@ -225,19 +228,18 @@ export class HttpClient {
       if (this.closed) throw new NetworkError('ECONNRESET', 'http: client is closed');
       const link = this.usableLink();
       if (link !== undefined) return link;
-      const dialling = this.dialling;
-      if (dialling === undefined) break;
-      yield { arm: (waiter) => void dialling.waiters.add(waiter), disarm: (waiter) => void dialling.waiters.delete(waiter) };
+      const waiters = this.dialWaiters;
+      if (waiters === undefined) break;
+      yield { arm: (waiter) => void waiters.add(waiter), disarm: (waiter) => void waiters.delete(waiter) };
     }
-    const mine = { done: false, waiters: new Set<Waiter>() };
-    this.dialling = mine;
+    const waiters = new Set<Waiter>();
+    this.dialWaiters = waiters;
     try {
       return yield* this.dial(options);
     } finally {
-      mine.done = true;
-      this.dialling = undefined;
-      for (const waiter of mine.waiters) waiter.wake(undefined);
-      mine.waiters.clear();
+      this.dialWaiters = undefined;
+      for (const waiter of waiters) waiter.wake(undefined);
+      waiters.clear();
     }
   }
 

@@ -13,7 +13,7 @@ export interface ImageName {
   readonly canonical: string;
 }
 
-/** The parsed name, or the problem in the words of distribution/reference. */
+/** The parsed name, or the problem with the messages of distribution/reference. */
 export const parseImageName = memoize(readImageName);
 
 function readImageName(text: string): ImageName | { readonly problem: string } {

@@ -24,7 +24,7 @@ export interface PeerMembersQuestion {
 export interface PeerMembers {
   readonly kind: 'members';
   readonly clusterId: string;
-  /** MemberInfo values, opaque here. */
+  /** EtcdMember values, opaque here. */
   readonly members: readonly unknown[];
 }
 /** A question that only the leader can answer (lease renewals), and its answer; each travels on the sender's stream. */

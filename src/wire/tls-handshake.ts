@@ -251,7 +251,7 @@ function readFile(host: Pick<Host, 'disk'>, file: string): string {
 
 // ---------------------------------------------------------------- the handshake
 
-/** A refused handshake; `message` in Go's words. */
+/** A refused handshake; `message` with Go's messages. */
 class TlsError extends NetworkError {
   constructor(message: string) {
     super('EPROTO', message);
@@ -356,7 +356,7 @@ export function* serverHandshake(host: Host, connection: Connection, identity: T
   return { ok: false, problem };
 }
 
-/** How a broken connection reads in Go's words. */
+/** How a broken connection reads with Go's messages. */
 export function brokenConnection(connection: Connection): NetworkError {
   const error = connection.error;
   if (error === undefined) return new NetworkError('ECONNRESET', 'EOF');

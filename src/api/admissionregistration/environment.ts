@@ -86,7 +86,7 @@ export function environmentOf({
   });
 }
 
-/** As an API error says it; undefined when it compiled. */
+/** The compile error as the API reports it, or undefined. */
 export const compileProblem = (compiled: Compiled): string | undefined => {
   if (compiled.error === undefined) return undefined;
   return compiled.error.startsWith('ERROR:') ? `compilation failed: ${compiled.error}` : compiled.error;

@@ -1,5 +1,4 @@
-// The kinds that a CustomResourceDefinition makes: one declaration for each served version, like those of built-in kinds, led by its
-// schema.
+// Builds a kind declaration for each served version of a CustomResourceDefinition, from that version's schema.
 import type { Column, FieldError, KindDeclaration } from '../contract.ts';
 import { runtimeCostBudget } from '../cel/limits.ts';
 import type {

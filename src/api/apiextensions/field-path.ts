@@ -25,7 +25,7 @@ export function valueAt(object: Json | undefined, path: readonly string[]): Json
   return value;
 }
 
-/** The object with a value at a path; objects on the way are made. */
+/** A copy of the object with `value` at `path`. Creates missing parents. */
 export function withValueAt(object: Json, path: readonly string[], value: Json): Json {
   const [name, ...rest] = path;
   if (name === undefined) return value;

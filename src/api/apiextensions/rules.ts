@@ -1,4 +1,4 @@
-// x-kubernetes-validations: rules compiled where their schema says so, and evaluated on the objects, with old values where there are some.
+// Compiles the CEL rules of a schema (x-kubernetes-validations) and evaluates them on objects.
 import type { FieldError } from '../contract.ts';
 import { cel } from '../cel/engine.ts';
 import type { Budget, Environment, Program } from '../cel/environment.ts';

@@ -306,7 +306,7 @@ function ruleError({ rule, index, part, detail, missing }: RuleProblem, path: st
   return { ...invalid(field, null, detail), valueText: ruleText(rule) };
 }
 
-/** As Go marshals the internal struct, whose fields have no other names. */
+/** The rule as Go marshals its internal struct, with Go's field names. */
 function ruleText(rule: ValidationRule): string {
   const fields = {
     Rule: rule.rule,

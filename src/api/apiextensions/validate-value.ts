@@ -1,4 +1,4 @@
-// Values against their schema, in the words of kube-openapi: types, required fields, ranges, patterns, formats, enums, combinations.
+// Validates values against their schema, with kube-openapi's messages: types, required fields, ranges, patterns, formats and enums.
 import type { FieldError } from '../contract.ts';
 import { sameJson } from '../meta/equality.ts';
 import type { Json } from '../meta/object.ts';

@@ -1,4 +1,4 @@
-// APIService: which group versions there are, and who serves them: this server, or another one behind a Service.
+// APIService: registers a group version, served either by this server or by another one behind a Service.
 import type { APIService, APIServiceCondition } from '../generated/apiregistration-v1.ts';
 import { columns, declareKind, fill, mapField } from '../kind.ts';
 import { isDns1035Label, isDns1123Subdomain } from '../meta/names.ts';
@@ -48,7 +48,7 @@ export const apiServiceKind = declareKind<APIService>({
   storagePrefix: 'apiregistration.k8s.io/apiservices',
   definition: 'io.k8s.kube-aggregator.pkg.apis.apiregistration.v1.APIService',
   nameRule: 'path-segment',
-  // The aggregator's own objects come with their condition.
+  // A local APIService keeps the status that it was created with.
   initialStatus: (service) => (service.spec?.service === undefined ? (service.status ?? {}) : {}),
   defaults: (service) => mapField(service, 'spec', (spec) => mapField(spec, 'service', (ref) => fill(ref, { port: 443 }))),
   validate,

@@ -1,11 +1,11 @@
-// CronJob: makes Jobs by the clock.
+// CronJob: creates Jobs on a schedule.
 import type { FieldError } from '../contract.ts';
 import type { CronJob, CronJobSpec } from '../generated/batch-v1.ts';
 import { columns, declareKind, fill } from '../kind.ts';
 import { translateTimestampSince } from '../meta/time.ts';
 import { defaultTemplate } from '../core/pod-defaults.ts';
 import { age, containerCells, none } from '../printing/cells.ts';
-import { checkNonNegative, invalid, notSupported, required, tooLong, type FieldErrors } from '../validation/field-error.ts';
+import { checkNonNegative, invalid, notSupported, required, type FieldErrors } from '../validation/field-error.ts';
 import { cronProblem } from './cron-schedule.ts';
 import { validateJobSpec } from './job.ts';
 
@@ -32,12 +32,8 @@ function validateCronJob({ metadata, spec }: CronJob): readonly FieldError[] {
       errors.push(invalid('spec.schedule', spec.schedule, 'cannot use TZ or CRON_TZ in schedule, use timeZone field instead'));
   }
   checkNonNegative(errors, spec.startingDeadlineSeconds, 'spec.startingDeadlineSeconds');
-  if (
-    spec.timeZone !== undefined &&
-    (spec.timeZone === '' || spec.timeZone.toLowerCase() === 'local' || !/^[A-Za-z_]+(\/[A-Za-z0-9_+-]+)*$/.test(spec.timeZone))
-  ) {
-    errors.push(invalid('spec.timeZone', spec.timeZone, timeZoneProblem(spec.timeZone)));
-  }
+  const zoneProblem = spec.timeZone === undefined ? undefined : timeZoneProblem(spec.timeZone);
+  if (zoneProblem !== undefined) errors.push(invalid('spec.timeZone', spec.timeZone, zoneProblem));
   if (!spec.concurrencyPolicy) errors.push(required('spec.concurrencyPolicy'));
   else if (!['Allow', 'Forbid', 'Replace'].includes(spec.concurrencyPolicy))
     errors.push(notSupported('spec.concurrencyPolicy', spec.concurrencyPolicy, ['Allow', 'Forbid', 'Replace']));
@@ -53,8 +49,7 @@ function validateCronJob({ metadata, spec }: CronJob): readonly FieldError[] {
   }
   checkNonNegative(errors, spec.successfulJobsHistoryLimit, 'spec.successfulJobsHistoryLimit');
   checkNonNegative(errors, spec.failedJobsHistoryLimit, 'spec.failedJobsHistoryLimit');
-  if ((metadata.name ?? '').length > 52)
-    errors.push({ ...tooLong('metadata.name', 52), type: 'Invalid', value: metadata.name, detail: 'must be no more than 52 characters' });
+  if ((metadata.name ?? '').length > 52) errors.push(invalid('metadata.name', metadata.name, 'must be no more than 52 characters'));
   return errors;
 }
 
@@ -87,8 +82,8 @@ export const cronJobKind = declareKind<CronJob>({
   },
 });
 
-function timeZoneProblem(zone: string): string {
+function timeZoneProblem(zone: string): string | undefined {
   if (zone === '') return 'timeZone must be nil or non-empty string';
   if (zone.toLowerCase() === 'local') return 'timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones';
-  return `unknown time zone ${zone}`;
+  return /^[A-Za-z_]+(\/[A-Za-z0-9_+-]+)*$/.test(zone) ? undefined : `unknown time zone ${zone}`;
 }

@@ -1,4 +1,4 @@
-// Checks a cron schedule as robfig/cron's ParseStandard does, in its words.
+// Checks a cron schedule as robfig/cron's ParseStandard does, with its messages.
 
 interface Bounds {
   readonly min: number;

@@ -1,4 +1,4 @@
-// Expressions against their values and their problems, in the words of cel-go.
+// Expressions against their values and their problems, with the messages of cel-go.
 import { describe, expect, it } from 'vitest';
 import { Environment, evaluate } from './environment.ts';
 import * as types from './types.ts';

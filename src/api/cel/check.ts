@@ -1,4 +1,4 @@
-// Type checking: whether names, fields and calls exist and fit, before anything is evaluated; in the words of cel-go.
+// Type checking: whether names, fields and calls exist and fit, before anything is evaluated; with the messages of cel-go.
 import { qualifiedName, type Expression } from './expression.ts';
 import type { FunctionTable, Overload } from './function.ts';
 import type { Problem } from './problem.ts';
@@ -8,7 +8,7 @@ import { Bindings, formatType, isAssignable, joined, substitute, type CelType } 
 export interface Scope {
   readonly variables: ReadonlyMap<string, CelType>;
   readonly functions: FunctionTable;
-  /** Types that objects can be made of, by name (`Object.spec`). */
+  /** Looks up the types that object literals may name (`Object.spec`). */
   readonly objects: (name: string) => CelType | undefined;
 }
 

@@ -8,7 +8,7 @@ import * as types from './types.ts';
 import type { CelType } from './types.ts';
 import { Bytes } from './values.ts';
 
-/** How large a value may become: characters, bytes, items or entries (0: it has no size), and of what it is made. */
+/** The maximum size of a value in characters, bytes, items or entries (0 if it has no size), and that of its parts. */
 export interface Extent {
   readonly max: number;
   readonly key?: Extent | undefined;
@@ -16,7 +16,7 @@ export interface Extent {
   readonly field?: ((name: string) => Extent | undefined) | undefined;
 }
 
-/** Sizes of the keys (or places) and values of something that an expression has made. */
+/** The sizes of the keys (or indexes) and values of a computed list or map. */
 interface Entries {
   readonly isList: boolean;
   readonly key: Range;
@@ -69,7 +69,7 @@ class Estimator {
     return at === undefined ? undefined : { min: 0, max: at.max };
   }
 
-  /** With the size that it has by itself, else by its path, its type, or the local variable that it is. */
+  /** Completes an estimate with a size: its own if known, else the one derived from its path, type or local variable. */
   private finish(expression: Expression, cost: Range, path: readonly string[], own?: Range, entries?: Entries, last?: Range): Part {
     const size = own ?? literalSize(expression) ?? this.extentAt(path) ?? (isScalar(this.typeOf(expression)) ? one : last);
     return { cost, size, entries, path };

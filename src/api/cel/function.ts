@@ -49,7 +49,7 @@ export function declare(signature: string, call: (...args: any[]) => CelValue): 
   };
 }
 
-/** Where a receiver's type ends. */
+/** The index of the dot after the receiver's type in a signature. */
 function memberDot(head: string): number {
   let depth = 0;
   for (let i = head.length - 1; i >= 0; i--) {
@@ -102,7 +102,7 @@ function readType(text: string): CelType {
   return plain ?? opaqueType(text);
 }
 
-/** Whether a value can stand for a parameter when the call happens. */
+/** Whether a value fits a parameter's type at run time. */
 export function accepts(type: CelType, value: CelValue): boolean {
   switch (type.kind) {
     case 'dyn':

@@ -8,7 +8,7 @@ export interface Token {
   /** 'end', 'name', 'literal', or the operator itself. */
   readonly kind: string;
   readonly at: number;
-  /** As it stands in the expression. */
+  /** The token's source text. */
   readonly text: string;
   readonly value?: CelValue;
   readonly type?: CelType;
@@ -125,7 +125,7 @@ function readNumber(text: string, at: number, problems: Problem[]): Token {
   }
   if (/^0[xX]/.test(text) || /^\d+$/.test(text)) {
     const value = BigInt(text);
-    // One more than the largest is fine after a minus; the parser looks.
+    // 2^63 is valid after a minus sign; the parser checks that.
     if (value > 1n << 63n) problems.push({ at, message: 'invalid int literal' });
     return { kind: 'literal', at, text, value, type: int };
   }
@@ -150,7 +150,7 @@ function readQuoted(text: string, at: number, problems: Problem[]): Token | unde
   };
   for (;;) {
     if (pos >= text.length || (quote.length === 1 && text[pos] === '\n')) {
-      // Unfinished: the lexer says what it could not read, and goes on after it.
+      // An unterminated string: report it and continue after it.
       const end = quote.length === 1 ? pos : text.length;
       problems.push({ at, message: `Syntax error: token recognition error at: '${text.slice(at, end)}'` });
       return { kind: 'literal', at, text: text.slice(at, end), value: out, type: string };

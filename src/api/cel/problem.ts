@@ -1,4 +1,4 @@
-// Problems of an expression, printed as cel-go prints them: where, what, the line, and a mark below the place.
+// Prints an expression's errors as cel-go does: position, message, source line and a caret.
 
 export interface Problem {
   /** Offset in the text, in code units. */

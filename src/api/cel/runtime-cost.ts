@@ -28,7 +28,7 @@ function traversalCost(value: CelValue): number {
 const joinedSize = ({ items }: CelList, by: CelValue): number =>
   items.reduce<number>((sum, item) => sum + sizeOf(item), 0) + (by === null ? 0 : Math.max(0, items.length - 1) * sizeOf(by));
 
-/** A new list is made. */
+/** The cost of creating a list. */
 const listCost = (items: number): number => 11 + Math.max(0, Math.floor(items));
 
 const argument = (value: CelValue): Argument => ({

@@ -95,7 +95,7 @@ const units: Readonly<Record<string, bigint>> = {
   h: 3600n * second,
 };
 
-/** time.ParseDuration: `1h30m`, `-1.5s`; the problem in Go's words, or nanoseconds. */
+/** time.ParseDuration: `1h30m`, `-1.5s`; the problem with Go's messages, or nanoseconds. */
 export function readDuration(text: string): bigint | string {
   const quoted = JSON.stringify(text);
   let rest = text.replace(/^[+-]/, '');

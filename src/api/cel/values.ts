@@ -1,5 +1,4 @@
-// Values while an expression is evaluated. int is a bigint, double a number, so that 1 and 1.0 differ; lists and maps read their JSON when
-// asked.
+// CEL's run-time values. An int is a bigint and a double a number, so that 1 and 1.0 differ. Lists and maps convert their JSON lazily.
 import type { Json } from '../meta/object.ts';
 import { ascending } from '../meta/order.ts';
 import * as types from './types.ts';
@@ -61,7 +60,7 @@ export class TypeValue {
 /** A value of a library's own: a quantity, an address, an authorizer. Compared by `equals`. */
 export interface OpaqueValue {
   readonly opaqueType: CelType;
-  /** Where it counts for the cost of a call; 1 when absent. */
+  /** The size for cost estimates. Default: 1. */
   readonly size?: number;
   /** For a format: the length of its equivalent regular expression. */
   readonly patternSize?: number;

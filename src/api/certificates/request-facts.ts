@@ -13,7 +13,7 @@ export interface RequestFacts {
   readonly ipAddresses: readonly string[];
   readonly emailAddresses: readonly string[];
   readonly uris: readonly string[];
-  /** Stands for the requester's key pair: what the simulation calls its public key, or the DER of the real one as hexadecimal digits. */
+  /** Identifies the requester's key: a simulated public key, or the DER of a real one in hexadecimal. */
   readonly publicKey: string;
 }
 

@@ -44,7 +44,7 @@ function line(event: EventLine, nowMs: number): readonly Json[] {
   ];
 }
 
-/** As pkg/apis/core and pkg/apis/events name them: the newer group has its own words for some. */
+/** The selectable fields of an Event. Some have different names in events.k8s.io. */
 function selectable(
   words: { readonly of: string; readonly reporting: string; readonly hasSource: boolean },
   event: EventLine & {

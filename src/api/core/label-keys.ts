@@ -1,5 +1,4 @@
-// matchLabelKeys and mismatchLabelKeys: labels whose values are the pod's own. When it is created they become conditions of its selectors,
-// as the real server's strategy does.
+// matchLabelKeys and mismatchLabelKeys. When a pod is created, its own values of these labels are added to its selectors.
 import type { PodAffinity, Pod } from '../generated/core-v1.ts';
 import type { LabelSelector } from '../generated/meta-v1.ts';
 import { mapField, mapSame } from '../kind.ts';

@@ -11,7 +11,7 @@ import { accessModesText, checkAccessModes } from './persistent-volume-claim.ts'
 import { validateNodeSelector } from './placement-validation.ts';
 import { checkSources } from './volume-validation.ts';
 
-/** In the order in which the server looks at them. */
+/** The volume sources, in upstream's order of validation. */
 const sources = (
   'hostPath gcePersistentDisk awsElasticBlockStore glusterfs flocker nfs rbd quobyte cephfs iscsi cinder fc ' +
   'flexVolume azureFile vsphereVolume photonPersistentDisk portworxVolume azureDisk scaleIO local storageos csi'

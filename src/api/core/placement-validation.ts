@@ -1,4 +1,4 @@
-// Validation of where a pod may go: tolerations, affinity, spread.
+// Validates a pod's placement rules: tolerations, affinity and topology spread.
 import type {
   Affinity,
   NodeSelector,
@@ -161,7 +161,7 @@ export function validateSpread(errors: FieldErrors, { topologySpreadConstraints:
     for (const part of ['nodeAffinityPolicy', 'nodeTaintsPolicy'] as const)
       checkOneOf(errors, constraint[part], `${at}.${part}`, ['Honor', 'Ignore']);
     checkLabelKeys(errors, matchLabelKeys, labelSelector, `${at}.matchLabelKeys`);
-    // The pod's own value is a condition already; a second one comes from the user.
+    // The server has already added one requirement for this key, so a second one is the user's.
     const selected = [...Object.keys(labelSelector?.matchLabels ?? {}), ...(labelSelector?.matchExpressions ?? []).map((each) => each.key)];
     matchLabelKeys?.forEach((key, valueIndex) => {
       if (selected.indexOf(key) !== selected.lastIndexOf(key))

@@ -80,7 +80,7 @@ function defaultContainer<C extends Container | EphemeralContainer>(container: C
   return next as C;
 }
 
-/** In the order in which the server looks at them. */
+/** The volume sources, in upstream's order of validation. */
 const volumeSources = (
   'emptyDir hostPath gitRepo gcePersistentDisk awsElasticBlockStore secret nfs iscsi glusterfs flocker ' +
   'persistentVolumeClaim rbd cinder cephfs quobyte downwardAPI fc flexVolume configMap azureFile ' +

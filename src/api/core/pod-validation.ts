@@ -1,4 +1,4 @@
-// Validation of pods and pod templates (pkg/apis/core/validation), in its words and its order. Containers, volumes and placement have
+// Validation of pods and pod templates (pkg/apis/core/validation), with its messages and its order. Containers, volumes and placement have
 // files of their own.
 import type { Container, Pod, PodDNSConfig, PodSecurityContext, PodSpec, PodTemplateSpec } from '../generated/core-v1.ts';
 import { isDns1123Label, isDns1123Subdomain, isQualifiedName, isSearchDomain } from '../meta/names.ts';

@@ -1,4 +1,4 @@
-// Pod: the unit that runs. Its spec hardly changes once it is made; its status is the kubelet's.
+// Pod. Most of its spec is immutable, and the kubelet writes its status.
 import type { FieldError } from '../contract.ts';
 import type { Container, Toleration, Pod, PodSpec } from '../generated/core-v1.ts';
 import { declareKind } from '../kind.ts';

@@ -21,7 +21,7 @@ const legacyCountNames = new Set([
 
 type Object = ApiObject & { readonly spec?: unknown; readonly status?: unknown };
 
-/** `wallMs` tells whether a pod that is being deleted should be gone by now; such pods count no more. */
+/** The quota usage of one object. A terminating pod stops counting once `wallMs` is past its grace period. */
 export function usageOf(group: string, resource: string, object: Object, wallMs: number): Usage {
   const usage = new Map<string, Quantity>([[`count/${group === '' ? resource : `${resource}.${group}`}`, one]]);
   if (group !== '') return usage;

@@ -1,4 +1,4 @@
-// Names and amounts of resources, wherever they are asked for, given or limited (pkg/apis/core/helper, ValidateResourceQuantityValue).
+// Validates resource names and amounts in requests, limits and quotas (pkg/apis/core/helper, ValidateResourceQuantityValue).
 import { isQualifiedName } from '../meta/names.ts';
 import { quantityOf } from '../meta/quantity.ts';
 import { checkText, invalid, type FieldErrors } from '../validation/field-error.ts';

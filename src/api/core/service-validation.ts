@@ -1,4 +1,4 @@
-// Validation of Services (pkg/apis/core/validation, and the address checks of pkg/registry/core/service), in its words and its order.
+// Validation of Services (pkg/apis/core/validation, and the address checks of pkg/registry/core/service), with its messages and its order.
 import type { FieldError } from '../contract.ts';
 import type { Service, ServicePort, ServiceSpec } from '../generated/core-v1.ts';
 import { isDns1123Label, isDns1123Subdomain, isPortNumber, isQualifiedName } from '../meta/names.ts';

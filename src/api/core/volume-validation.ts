@@ -53,7 +53,7 @@ const requiredFields: Readonly<Record<string, string>> = {
   local: 'path',
 };
 
-/** `sources`: those that are given, in the order in which the server looks at them. */
+/** `sources` are the ones that are set, in upstream's order of validation. */
 export function checkSources(errors: FieldErrors, sources: readonly string[], holder: object, field: string): void {
   const [first, ...others] = sources;
   if (first === undefined) errors.push(required(field, 'must specify a volume type'));

@@ -23,7 +23,7 @@ function sequenceAt(bytes: Uint8Array, at: number): number {
   return length;
 }
 
-/** Text that comes in pieces: a character that was cut in two waits for its rest. */
+/** Decodes text that arrives in chunks. It buffers a character that is split between two chunks. */
 export class ByteTextDecoder {
   private held: Uint8Array = new Uint8Array();
 

@@ -1,5 +1,5 @@
-// Received JSON against the structure: wrong types in Go's words, unknown fields, and the value as Kubernetes would hold it
-// (unknown fields, nulls and zero values that Go leaves out are gone, quantities are canonical). Nothing is copied that does not change.
+// Decodes JSON by the API's structure. It reports wrong types and unknown fields, drops the nulls and zero values that Go omits, and makes
+// quantities canonical. Unchanged values are not copied.
 import { IdentityCache } from './memoize.ts';
 import { decodeBase64Bytes } from './base64.ts';
 import { jsonKindOf } from './go-value.ts';
@@ -10,7 +10,7 @@ import { formatMicroTime, formatTime, parseTime } from './time.ts';
 
 export interface Decoded<T> {
   readonly object: T;
-  /** `unknown field "spec.foo"`, in the order they stand. */
+  /** Errors such as `unknown field "spec.foo"`, in source order. */
   readonly strict: readonly string[];
   /** Set when the object cannot be read at all: `json: cannot unmarshal string into Go struct field ...`. */
   readonly error?: string;
@@ -18,7 +18,7 @@ export interface Decoded<T> {
 
 interface Pass {
   readonly strict: string[];
-  /** The first wrong type; reading goes on, as Go's does. */
+  /** The first type error. As in Go, decoding continues after it. */
   error: string | undefined;
 }
 

@@ -11,10 +11,7 @@ export function provideDescriptions(descriptions: Descriptions): void {
   provided = descriptions;
 }
 
-/**
- * The description of a definition (no field) or of one of its fields, in our own words where theirs are not loaded; '' when there are
- * none.
- */
+/** The description of a definition or one of its fields: upstream's if loaded, else our own, else ''. */
 export function describe(definition: string, field = ''): string {
   // A name such as `constructor` finds what every object inherits.
   const text: unknown = provided?.[definition]?.[field];

@@ -1,4 +1,4 @@
-// Field selectors: `metadata.name=web,status.phase!=Running`, in the words of apimachinery/pkg/fields.
+// Field selectors: `metadata.name=web,status.phase!=Running`, with the messages of apimachinery/pkg/fields.
 
 export interface FieldTerm {
   readonly field: string;

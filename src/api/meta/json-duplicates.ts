@@ -59,7 +59,7 @@ interface Open {
   naming: boolean;
 }
 
-/** Calls back for each field that was named before in its object, and for every field where asked. */
+/** Calls `onDuplicate` for each repeated field of an object, and `onField` for every field. */
 function walk(text: string, onDuplicate: (path: () => string, at: number) => void, onField?: (path: string, at: number) => void): void {
   const open: Open[] = [];
   const path = (): string =>

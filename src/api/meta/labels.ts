@@ -1,4 +1,4 @@
-// Label selectors: the text form of `kubectl -l`, the LabelSelector of specs, and whether labels match. Problems are in the words of
+// Label selectors: the text form of `kubectl -l`, the LabelSelector of specs, and whether labels match. Problems have the messages of
 // apimachinery/pkg/labels.
 import type { LabelSelector } from '../generated/meta-v1.ts';
 import { isQualifiedName, isValidLabelValue } from './names.ts';

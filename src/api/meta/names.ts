@@ -1,4 +1,4 @@
-// Which names Kubernetes accepts, in its own words (apimachinery/pkg/util/validation), and the suffix of generateName.
+// Which names Kubernetes accepts, with its messages (apimachinery/pkg/util/validation), and the suffix of generateName.
 
 /** No vowels, no 0 1 3: nothing rude by chance, nothing mistaken for something else. */
 export const safeAlphabet = 'bcdfghjklmnpqrstvwxz2456789';

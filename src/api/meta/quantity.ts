@@ -67,7 +67,7 @@ export function parseQuantity(text: string): Quantity | string {
 const parsed = new Map<string, Quantity | string>();
 const parsedLimit = 4096;
 
-/** A memo of a pure function: the same few texts come again and again. */
+/** Caches the results, because the same few texts recur. */
 function parseRemembered(text: string): Quantity | string {
   let quantity = parsed.get(text);
   if (quantity === undefined) {

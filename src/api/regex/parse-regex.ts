@@ -69,7 +69,7 @@ function invert(ranges: readonly number[]): number[] {
 
 export interface ParsedRegex {
   readonly node: Node;
-  /** Without the whole match. */
+  /** The number of capture groups, not counting the whole match. */
   readonly groups: number;
 }
 

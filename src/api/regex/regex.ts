@@ -240,7 +240,7 @@ function emitRepeat(node: Node & { kind: 'repeat' }, out: Instruction[]): void {
 const known = new Map<string, Regex | { readonly problem: string }>();
 const knownLimit = 1024;
 
-/** The same few patterns come again and again: a memo of a pure function. */
+/** Caches the results, because the same few patterns recur. */
 export function compileRegex(pattern: string): Regex | { readonly problem: string } {
   let regex = known.get(pattern);
   if (regex === undefined) {

@@ -4,6 +4,8 @@ import { columns, declareKind, fill } from '../kind.ts';
 import { age } from '../printing/cells.ts';
 import { checkOneOf, forbidden, type FieldErrors } from '../validation/field-error.ts';
 
+const systemClasses = ['system-node-critical', 'system-cluster-critical'];
+
 export const priorityClassKind = declareKind<PriorityClass>({
   group: 'scheduling.k8s.io',
   kind: 'PriorityClass',
@@ -16,17 +18,12 @@ export const priorityClassKind = declareKind<PriorityClass>({
   defaults: (priority) => fill(priority, { preemptionPolicy: 'PreemptLowerPriority', value: 0 }),
   validate: (priority) => {
     const errors: FieldErrors = [];
-    const system = priority.metadata.name.startsWith('system-');
-    if (system && priority.metadata.name !== 'system-node-critical' && priority.metadata.name !== 'system-cluster-critical') {
-      errors.push(
-        forbidden(
-          'metadata.name',
-          "priority class names with 'system-' prefix are reserved for system use only. error: " +
-            priority.metadata.name +
-            ' is not a known system priority class',
-        ),
-      );
-    } else if (!system && (priority.value ?? 0) > 1_000_000_000)
+    const { name } = priority.metadata;
+    const isSystem = name.startsWith('system-');
+    if (isSystem && !systemClasses.includes(name)) {
+      const rule = "priority class names with 'system-' prefix are reserved for system use only";
+      errors.push(forbidden('metadata.name', `${rule}. error: ${name} is not a known system priority class`));
+    } else if (!isSystem && (priority.value ?? 0) > 1_000_000_000)
       errors.push(forbidden('value', 'maximum allowed value of a user defined priority is 1000000000'));
     checkOneOf(errors, priority.preemptionPolicy, 'preemptionPolicy', ['Never', 'PreemptLowerPriority']);
     return errors;

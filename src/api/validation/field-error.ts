@@ -1,4 +1,4 @@
-// Field problems: made here, printed here, in the words of apimachinery/pkg/util/validation/field.
+// Creates and prints field errors, with the messages of apimachinery/pkg/util/validation/field.
 import type { FieldError } from '../contract.ts';
 import type { Json } from '../meta/object.ts';
 

@@ -1,5 +1,4 @@
-// Where a webhook is found: by a URL or by a Service, as admission and conversion have it
-// (k8s.io/apiserver/pkg/util/webhook/validation.go).
+// Validates a webhook's URL or Service, for admission and conversion (k8s.io/apiserver/pkg/util/webhook/validation.go).
 import type { WebhookClientConfig } from '../generated/admissionregistration-v1.ts';
 import { isDns1123Subdomain } from '../meta/names.ts';
 import { invalid, required, type FieldErrors } from './field-error.ts';

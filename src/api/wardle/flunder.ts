@@ -88,7 +88,7 @@ const v1beta1 = (): KindDeclaration<Flunder<SpecV1beta1>> =>
     validateUpdate: () => [],
   });
 
-/** A version of flunders: its kind, and the way from what is kept (v1alpha1) to its form and back. */
+/** One version of Flunder: its kind, and the conversions from and to the stored version (v1alpha1). */
 interface FlunderVersion {
   readonly kind: KindDeclaration;
   readonly fromStorage: (flunder: Flunder) => Flunder;

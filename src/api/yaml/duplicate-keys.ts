@@ -1,7 +1,7 @@
 // Finds duplicate mapping keys, with the errors of go-yaml's strict mode.
 import { keyText, parseYamlNodes, type YamlNode } from './parse-yaml.ts';
 
-/** `yaml: unmarshal errors:` with one line for each, of the first document; undefined when there is none. The text must be valid YAML. */
+/** The error `yaml: unmarshal errors:` with a line per duplicate key of the first document, or undefined. The text must be valid YAML. */
 export function duplicateKeysProblem(text: string): string | undefined {
   const lines: string[] = [];
   const seen = new Set<YamlNode>();

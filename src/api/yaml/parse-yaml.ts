@@ -1,4 +1,4 @@
-// YAML text to a value, with the refusals of go-yaml and the place of every node (for editors).
+// Parses YAML, with go-yaml's error messages and the position of every node (for editors).
 import { memoize } from '../meta/memoize.ts';
 import { resolveScalar } from './resolve.ts';
 import { Scanner } from './scanner.ts';
@@ -260,7 +260,7 @@ export function toValue(node: YamlNode): YamlValue {
   return value;
 }
 
-/** How many nodes a reader walks below a node, and how deep, when each alias is followed. */
+/** The size and depth of a node with all its aliases expanded. */
 interface Extent {
   readonly size: number;
   readonly depth: number;
@@ -273,7 +273,7 @@ const scalarExtent: Extent = { size: 1, depth: 1 };
  */
 function rejectAliasBomb(root: YamlNode): void {
   const extents = new Map<YamlNode, Extent>();
-  // An anchor stands before its aliases: when an alias is met, its node is known, and this goes no deeper than the text.
+  // An anchor precedes its aliases, so an alias is always cached already. The recursion is only as deep as the text.
   const extentOf = (node: YamlNode): Extent => {
     const known = extents.get(node);
     if (known !== undefined) return known;
@@ -319,7 +319,7 @@ function toScalar(text: string, style: ScalarStyle, tag: string): string | numbe
   return resolveScalar(text);
 }
 
-/** Every document as a tree with places; an alias is the very node that it stands for. Throws YamlError. */
+/** Parses every document into a tree with positions. An alias is the same node object as its anchor. Throws YamlError. */
 export function parseYamlNodes(text: string): YamlNode[] {
   return new Parser(text).documents();
 }

@@ -86,7 +86,7 @@ function writeString(text: string, indent: number, isKey: boolean, column = 0): 
   return fold(doubleQuoted(text), 1);
 }
 
-/** `edges`: 1 when quotes stand around the text; a blank right beside them stays. */
+/** Wraps a long text. `edges` is 1 if the text is quoted: it is then not broken right beside a quote. */
 function folded(text: string, indent: number, column: number, edges: number): string {
   if (column + text.length <= foldColumn) return text;
   let out = '';

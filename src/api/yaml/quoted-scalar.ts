@@ -14,7 +14,7 @@ export function readQuoted(cursor: TextCursor, style: 'single' | 'double'): stri
     )
       cursor.fail('found unexpected document indicator');
     if (cursor.isEnd()) {
-      // As libyaml, whose line count has moved past the last line.
+      // libyaml reports the line after the last one.
       if (cursor.column !== 0) cursor.line++;
       cursor.column = 0;
       cursor.fail('found unexpected end of stream');

@@ -31,7 +31,7 @@ export function resolveScalar(text: string): Scalar {
   return text;
 }
 
-/** Sexagesimal numbers are strings to go-yaml, but it quotes them for the sake of others. */
+/** go-yaml reads sexagesimal numbers as strings, but quotes them for YAML 1.1 parsers. */
 export function isBase60(text: string): boolean {
   return /^[-+]?[0-9][0-9_]*(?::[0-5]?[0-9])+(?:\.[0-9_]*)?$/.test(text);
 }

@@ -1,4 +1,4 @@
-// The essence of tests of the official suite that are not part of conformance: what clients of an ordinary cluster rely on all the same.
+// Our versions of official e2e tests that are not conformance tests, but cover behaviour that clients rely on.
 import { beforeAll, describe, expect, it } from 'vitest';
 import { ConformanceBench, type Json, podOf } from '../testing/conformance-bench.ts';
 

@@ -1,5 +1,4 @@
-// The essence of sig-storage's conformance tests whose pods look at files: what the volumes hold, with which mode and owner, and that
-// changes arrive.
+// Our versions of the conformance tests for volumes: the content, mode and owner of files, and their updates (sig-storage).
 import { beforeAll, describe, expect, it } from 'vitest';
 import { busybox, checkEnd, ConformanceBench, createAll, type Json, podOf, shell } from '../testing/conformance-bench.ts';
 import { configMap, secret, at, objects, volumeRows, emptyDirRows, downwardRows, combined, subPathRows } from './testing/volume-cases.ts';

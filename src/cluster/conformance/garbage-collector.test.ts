@@ -1,4 +1,4 @@
-// The essence of the garbage collector's conformance tests: what goes with its owner, what stays, and when.
+// Our versions of the garbage collector's conformance tests: which dependents are deleted with their owner, and when.
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Body } from '../testing/api-test-client.ts';
 import { ConformanceBench, type Json, podOf } from '../testing/conformance-bench.ts';

@@ -11,7 +11,7 @@ interface ValueFile {
   value: unknown;
   /** The value that survives a power loss; absent when the file was never synced. */
   synced: { readonly value: unknown } | undefined;
-  /** Writes so far, to tell whether a sync covered the last. */
+  /** Counts writes, to detect whether a sync covered the last one. */
   version: number;
   syncedVersion: number;
 }

@@ -1,4 +1,4 @@
-// The init container of calico-node: puts the network configuration on the node, from which the runtime knows that there is a network.
+// The init container of calico-node. It writes the CNI configuration, which tells the runtime that the network is ready.
 import type { Program } from '../../kernel/host.ts';
 import type { CniConfig } from '../../wire/cni.ts';
 import type { CalicoEvent } from './events.ts';

@@ -1,4 +1,4 @@
-// Which program a container runs: the image's entry point, or the command that the pod gives, as the OCI image rules say.
+// Decides which program a container runs: the image's entry point or the pod's command, by the OCI rules.
 import type { ContainerConfig } from '../../wire/cri.ts';
 import { standIn } from '../images/image-content.ts';
 import { findImageProgram } from '../images/image-facts.ts';

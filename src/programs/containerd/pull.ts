@@ -1,4 +1,4 @@
-// Pulling an image from its registry: the manifest, then every layer, in containerd's words when it fails.
+// Pulls an image from its registry: the manifest, then every layer. Errors have containerd's messages.
 import type { PrivilegedHost } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
 import { encodeBase64 } from '../../api/meta/base64.ts';

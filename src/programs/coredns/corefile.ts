@@ -19,7 +19,7 @@ export interface Corefile {
   readonly hosts: ReadonlyMap<string, string>;
 }
 
-/** Reads the first server block. Throws a plain Error in CoreDNS's words. */
+/** Reads the first server block. Throws a plain Error with CoreDNS's messages. */
 export function parseCorefile(text: string): Corefile {
   const lines = text.split('\n').map((line) => line.replace(/#.*$/, '').trim());
   let port = 53;

@@ -40,7 +40,7 @@ export interface Build {
   readonly command: readonly string[] | undefined;
 }
 
-/** `copy` gives the files of a source by their path below it (`''` for a single one). Throws an Error in docker's words. */
+/** `copy` gives the files of a source by their path below it (`''` for a single one). Throws an Error with docker's messages. */
 export function applyInstruction(
   build: Build,
   { name, rest, line }: Instruction,

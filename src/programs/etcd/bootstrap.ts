@@ -4,13 +4,14 @@ import { NetworkError } from '../../kernel/network/network-error.ts';
 import type { Task } from '../../kernel/task.ts';
 import { computeConf, isJoint, type ConfChangeEntry } from '../../raft/confchange/conf-change.ts';
 import { emptyConfState, type ConfState, type Entry, type HardState, type Snapshot } from '../../raft/message.ts';
+import type { EtcdMember } from '../../wire/etcd-rpc.ts';
 import type { PeerMembers, PeerMembersQuestion } from '../../wire/raft-peer.ts';
 import type { TlsIdentity } from '../../wire/tls.ts';
 import type { EtcdConfig } from './config.ts';
 import { Fatal } from './fatal.ts';
 import { clusterIdOf, parseInitialCluster, sameUrls } from './membership.ts';
 import { dialPeer } from './peers.ts';
-import type { MemberChange, MemberInfo } from './request.ts';
+import type { MemberChange } from './request.ts';
 import { Wal, type Recovered } from './wal.ts';
 
 export interface Start {
@@ -23,7 +24,7 @@ export interface Start {
   readonly snapshot: Snapshot | undefined;
   readonly tracedIndex: number;
   /** For a joining member: the peers to contact until the log lists them. */
-  readonly members: readonly MemberInfo[];
+  readonly members: readonly EtcdMember[];
 }
 
 /** etcd gives remote members this long to say whether the cluster exists. */
@@ -66,8 +67,8 @@ export function* bootstrap(host: Host, config: EtcdConfig, tls: TlsIdentity | un
 }
 
 /** A new cluster's log begins with its members, on every member alike, as etcd's does. */
-function found(wal: Wal, initial: readonly MemberInfo[], own: MemberInfo, remote: PeerMembers | undefined): Start {
-  const known = (remote?.members as readonly MemberInfo[] | undefined)?.find((member) => member.id === own.id);
+function found(wal: Wal, initial: readonly EtcdMember[], own: EtcdMember, remote: PeerMembers | undefined): Start {
+  const known = (remote?.members as readonly EtcdMember[] | undefined)?.find((member) => member.id === own.id);
   if (known !== undefined) rejectReusedId(known);
   const clusterId = clusterIdOf(initial.map((member) => member.id));
   wal.create({ memberId: own.id, clusterId });
@@ -79,19 +80,19 @@ function found(wal: Wal, initial: readonly MemberInfo[], own: MemberInfo, remote
   return { wal, id: own.id, clusterId, recovered: false, hardState, entries, snapshot: undefined, tracedIndex: 0, members: [] };
 }
 
-function join(wal: Wal, config: EtcdConfig, initial: readonly MemberInfo[], remote: PeerMembers | undefined): Start {
+function join(wal: Wal, config: EtcdConfig, initial: readonly EtcdMember[], remote: PeerMembers | undefined): Start {
   if (remote === undefined)
     throw new Fatal(discovery, 'cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs');
-  const members = remote.members as readonly MemberInfo[];
+  const members = remote.members as readonly EtcdMember[];
   const memberList = members.map((member) => `&{ID:${member.id} PeerURLs:[${member.peerUrls.join(' ')}]}`).join(' ');
   const text = `{ClusterID:${remote.clusterId} Members:[${memberList}] RemovedMemberIDs:[]}`;
   if (members.length !== initial.length) throw new Fatal(discovery, `error validating peerURLs ${text}: member count is unequal`);
-  const named = members.map((member): MemberInfo => {
+  const named = members.map((member): EtcdMember => {
     const match = initial.find((each) => sameUrls(each.peerUrls, member.peerUrls));
     if (match === undefined) throw new Fatal(discovery, `error validating peerURLs ${text}: unmatched member while checking PeerURLs`);
     return { ...member, name: member.name === '' ? match.name : member.name };
   });
-  const own = named.find((member) => sameUrls(member.peerUrls, config.initialAdvertisePeerUrls)) as MemberInfo;
+  const own = named.find((member) => sameUrls(member.peerUrls, config.initialAdvertisePeerUrls)) as EtcdMember;
   rejectReusedId(own);
   wal.create({ memberId: own.id, clusterId: remote.clusterId });
   return {
@@ -111,7 +112,7 @@ function join(wal: Wal, config: EtcdConfig, initial: readonly MemberInfo[], remo
  * Refuses an empty disk under an id that has run before: the member could vote twice or lose acknowledged entries. Real etcd checks this
  * only for new clusters, so a joining member can get its old id from a lagging peer (etcd issue 9776, decision 52).
  */
-function rejectReusedId(own: MemberInfo): void {
+function rejectReusedId(own: EtcdMember): void {
   if (own.clientUrls.length > 0) throw new Fatal(discovery, `member ${own.id} has already been bootstrapped`);
 }
 
@@ -142,7 +143,7 @@ function forceNewCluster(
       type: 'conf-change',
       data: { changes: [], transition: 'auto' } satisfies ConfChangeEntry,
     });
-  const own: MemberInfo = {
+  const own: EtcdMember = {
     id: metadata.memberId,
     name: config.name,
     peerUrls: config.initialAdvertisePeerUrls,

@@ -1,8 +1,7 @@
 // Members that come and go, disks that lie, and what etcd says to that.
 import { describe, expect, test } from 'vitest';
-import type { PutResponse, RangeResponse } from '../../wire/etcd-rpc.ts';
+import type { EtcdMember, PutResponse, RangeResponse } from '../../wire/etcd-rpc.ts';
 import { etcdctl } from '../etcdctl/main.ts';
-import type { MemberInfo } from './request.ts';
 import { writeSnapshot } from './snapshot-file.ts';
 import { createTestCluster, type TestCluster } from './testing/cluster.ts';
 import { rpcHelpers, message } from './testing/conversation.ts';
@@ -15,7 +14,7 @@ describe('membership', () => {
     expect(message(() => call(0, 'Cluster/MemberAdd', { peerUrls: [url(4)], isLearner: true }))).toBe('etcdserver: unhealthy cluster');
     settle(7000);
     for (let i = 0; i < 20; i++) call(0, 'KV/Put', { key: `/k/${i}`, value: i });
-    const added = call<{ member: MemberInfo; members: readonly MemberInfo[] }>(0, 'Cluster/MemberAdd', {
+    const added = call<{ member: EtcdMember; members: readonly EtcdMember[] }>(0, 'Cluster/MemberAdd', {
       peerUrls: [url(4)],
       isLearner: true,
     });
@@ -140,7 +139,7 @@ describe('membership', () => {
     const away = cluster.names.find((name) => name !== cluster.leader()) as string;
     const others = cluster.names.filter((name) => name !== away);
     const add = (): string =>
-      call<{ member: MemberInfo }>(cluster.names.indexOf(cluster.leader()), 'Cluster/MemberAdd', { peerUrls: [url(6)] }).member.id;
+      call<{ member: EtcdMember }>(cluster.names.indexOf(cluster.leader()), 'Cluster/MemberAdd', { peerUrls: [url(6)] }).member.id;
     settle(7000);
     const first = add();
     cluster.addMember({ state: 'existing', members: cluster.names.slice(0, 5) });
@@ -218,7 +217,7 @@ describe('membership', () => {
     cluster.world.spawn('m1', { program: 'etcd', args: unit });
     settle(4000);
     expect(call<RangeResponse>(0, 'KV/Range', { key: 'a' }).kvs[0]?.value).toBe('kept');
-    expect(call<{ members: readonly MemberInfo[] }>(0, 'Cluster/MemberList').members.map((each) => each.name)).toEqual(['m1']);
+    expect(call<{ members: readonly EtcdMember[] }>(0, 'Cluster/MemberList').members.map((each) => each.name)).toEqual(['m1']);
   });
 });
 

@@ -72,7 +72,7 @@ export type EtcdEvent =
       readonly about: string;
       readonly active: boolean;
     }
-  /** As etcd warns: a sync of the log took over a second, a read over 100 ms, a leader's heartbeat was late because its disk was. */
+  /** A slow operation: a log sync over a second, a read over 100 ms, or a heartbeat that a slow disk delayed. */
   | { readonly type: 'etcd.slow'; readonly member: string; readonly what: 'sync' | 'read' | 'heartbeat'; readonly tookMs: number }
   | { readonly type: 'etcd.defragmented'; readonly member: string; readonly fromBytes: number; readonly toBytes: number }
   /** Membership changed: `peer` by name, or its id while it has none. */

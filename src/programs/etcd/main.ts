@@ -2,7 +2,6 @@
 import type { Host, Program } from '../../kernel/host.ts';
 import type { Listener } from '../../kernel/network-api.ts';
 import { NetworkError } from '../../kernel/network/network-error.ts';
-import type { Task } from '../../kernel/task.ts';
 import { type Handler, serveHttp } from '../../wire/http-server.ts';
 import { loadCertificates, loadKeyPair } from '../../wire/tls-handshake.ts';
 import type { KeyPair, TlsIdentity } from '../../wire/tls.ts';
@@ -12,6 +11,7 @@ import { checkInitialCorruption } from './corruption-check.ts';
 import { Fatal } from './fatal.ts';
 import { handleHealth } from './health.ts';
 import { transferBeforeStop } from './leader-transfer.ts';
+import { logLine } from './log.ts';
 import { handleRpc } from './rpc.ts';
 import { EtcdServer } from './server.ts';
 import { keysView, logView, raftView, stateView } from './views.ts';
@@ -30,9 +30,9 @@ export const createEtcd = (prepare: (server: EtcdServer) => void = () => undefin
     const peerListeners: Listener[] = [];
     const clientListeners: Listener[] = [];
     const metricsListeners: Listener[] = [];
-    const clientTls = identity(host, config.clientTls);
+    const clientTls = reloadingIdentity(host, config.clientTls);
     try {
-      const peerTls = identity(host, config.peerTls);
+      const peerTls = reloadingIdentity(host, config.peerTls);
       // Read them once now, so that a missing file is reported at startup.
       void [clientTls?.own, clientTls?.trust, peerTls?.own, peerTls?.trust];
       // Bind the client port first, so that a second etcd on this machine fails before it touches the data. Serving starts after
@@ -43,19 +43,17 @@ export const createEtcd = (prepare: (server: EtcdServer) => void = () => undefin
       for (const url of config.listenMetricsUrls) metricsListeners.push(host.network.listen(addressOf(url), { family: 'probe' }));
       server = new EtcdServer(host, config, start, {
         clientTls: peerTls,
-        serverTls: peerTls === undefined ? undefined : withClientAuth(peerTls, config.peerTls.clientAuth),
+        serverTls: peerTls === undefined ? undefined : withOptions(peerTls, { requireClientCertificate: config.peerTls.clientAuth }),
       });
     } catch (error) {
       if (!(error instanceof NetworkError) && !(error instanceof Fatal) && !isFileProblem(error)) throw error;
       const { message, reason } = error instanceof Fatal ? error : { message: 'discovery failed', reason: (error as Error).message };
-      host.output.error(`{"level":"fatal","msg":${JSON.stringify(message)},"error":${JSON.stringify(reason)}}\n`);
+      host.output.error(logLine('fatal', message, { error: reason }));
       for (const listener of [...peerListeners, ...clientListeners, ...metricsListeners]) listener.close();
       return 1;
     }
-    host.output.write(
-      `{"level":"info","msg":"starting an etcd server","local-member-id":"${server.id}",` +
-        `"cluster-id":"${server.clusterId}","name":"${config.name}","data-dir":"${config.dataDir}"}\n`,
-    );
+    const fields = { 'local-member-id': server.id, 'cluster-id': server.clusterId, name: config.name, 'data-dir': config.dataDir };
+    host.output.write(logLine('info', 'starting an etcd server', fields));
     host.usage.memoryBytes = 64 * 1024 * 1024;
     host.trace.expose('raft', () => raftView(server));
     host.trace.expose('log', () => logView(server));
@@ -64,12 +62,12 @@ export const createEtcd = (prepare: (server: EtcdServer) => void = () => undefin
     prepare(server);
     yield* server.start();
     for (const listener of peerListeners) host.tasks.spawn('peer port', server.peers.serve(listener));
-    if (config.initialCorruptCheck) {
-      const problem = yield* initialProblem(server);
-      if (problem !== undefined) {
-        host.output.error(`{"level":"fatal","msg":${JSON.stringify(problem.message)},"error":${JSON.stringify(problem.reason)}}\n`);
-        return 1;
-      }
+    try {
+      if (config.initialCorruptCheck) yield* checkInitialCorruption(server);
+    } catch (error) {
+      if (!(error instanceof Fatal)) throw error;
+      host.output.error(logLine('fatal', error.message, { error: error.reason }));
+      return 1;
     }
     serveClients(host, config, server, clientListeners, clientTls);
     for (const listener of metricsListeners)
@@ -78,8 +76,9 @@ export const createEtcd = (prepare: (server: EtcdServer) => void = () => undefin
         serveHttp(host, listener, (request) => handleHealth(server, request)),
       );
     const { index } = yield* host.tasks.race(terminated.wait(), server.ended.wait());
-    if (index === 1) return 0;
-    host.output.write('{"level":"info","msg":"received signal; shutting down","signal":"terminated"}\n');
+    const wasRemoved = index === 1;
+    if (wasRemoved) return 0;
+    host.output.write(logLine('info', 'received signal; shutting down', { signal: 'terminated' }));
     yield* transferBeforeStop(server);
     for (const listener of [...clientListeners, ...peerListeners, ...metricsListeners]) listener.close();
     return 0;
@@ -87,16 +86,6 @@ export const createEtcd = (prepare: (server: EtcdServer) => void = () => undefin
 });
 
 export const etcd = createEtcd();
-
-function* initialProblem(server: EtcdServer): Task<Fatal | undefined> {
-  try {
-    yield* checkInitialCorruption(server);
-    return undefined;
-  } catch (error) {
-    if (error instanceof Fatal) return error;
-    throw error;
-  }
-}
 
 function serveClients(
   host: Host,
@@ -107,22 +96,19 @@ function serveClients(
 ): void {
   const handler: Handler = (request) =>
     request.path.startsWith('/etcdserverpb.') ? handleRpc(server, request) : handleHealth(server, request);
-  const noteOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
+  const methodOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
   for (const listener of listeners) {
     host.tasks.spawn(
       'client port',
       serveHttp(host, listener, handler, {
-        ...(tls === undefined ? {} : { tls: withClientAuthMode(tls, config.clientTls.clientAuth) }),
+        ...(tls === undefined ? {} : { tls: withOptions(tls, { clientAuth: config.clientTls.clientAuth ? 'require' : 'none' }) }),
         note: (request, response) => {
           const outcome = response.status < 400 ? 'ok' : ((response.body as { message?: string } | undefined)?.message ?? response.status);
-          return `${noteOf(request.path)} ${outcome}`;
+          return `${methodOf(request.path)} ${outcome}`;
         },
         streamFamily: (request) => (request.path.endsWith('/Watch') ? 'watch' : 'etcd'),
         onHandshakeError: (remote, problem) =>
-          host.output.error(
-            '{"level":"warn","msg":"rejected connection on client ' +
-              `endpoint","remote-addr":"${remote}","error":${JSON.stringify(problem)}}\n`,
-          ),
+          host.output.error(logLine('warn', 'rejected connection on client endpoint', { 'remote-addr': remote, error: problem })),
       }),
     );
   }
@@ -137,8 +123,8 @@ function isFileProblem(error: unknown): boolean {
   return error instanceof Error && /^(open |tls: )/.test(error.message);
 }
 
-/** Certificates are read anew for each handshake, as etcd does, so that renewed ones are taken without a restart. */
-function identity(host: Host, files: TlsFiles): TlsIdentity | undefined {
+/** Like etcd, reads the files for each handshake, so that renewed certificates need no restart. */
+function reloadingIdentity(host: Host, files: TlsFiles): TlsIdentity | undefined {
   const { cert, key, ca } = files;
   if (cert === undefined || key === undefined) return undefined;
   let own: { readonly text: string; readonly pair: KeyPair } | undefined;
@@ -157,14 +143,7 @@ function identity(host: Host, files: TlsFiles): TlsIdentity | undefined {
   };
 }
 
-function withClientAuth(tls: TlsIdentity, required: boolean): TlsIdentity & { readonly requireClientCertificate: boolean } {
-  return Object.defineProperties({ requireClientCertificate: required }, Object.getOwnPropertyDescriptors(tls)) as TlsIdentity & {
-    readonly requireClientCertificate: boolean;
-  };
-}
-
-function withClientAuthMode(tls: TlsIdentity, required: boolean): TlsIdentity & { readonly clientAuth: 'none' | 'require' } {
-  return Object.defineProperties({ clientAuth: required ? 'require' : 'none' }, Object.getOwnPropertyDescriptors(tls)) as TlsIdentity & {
-    readonly clientAuth: 'none' | 'require';
-  };
+/** Adds options to an identity and keeps its getters, which a spread would evaluate once and for all. */
+function withOptions<const T extends object>(tls: TlsIdentity, options: T): TlsIdentity & T {
+  return Object.defineProperties(options, Object.getOwnPropertyDescriptors(tls));
 }

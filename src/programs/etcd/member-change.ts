@@ -1,8 +1,8 @@
 // Membership change requests, with the checks that etcd makes before proposing them (--strict-reconfig-check).
 import type { Task } from '../../kernel/task.ts';
+import type { EtcdMember } from '../../wire/etcd-rpc.ts';
 import { memberIdOf } from './membership.ts';
 import { errors, EtcdError } from './errors.ts';
-import type { MemberInfo } from './request.ts';
 import type { EtcdServer } from './server.ts';
 
 /** etcd's HealthInterval: peers must be connected for this long before a member is added. */
@@ -22,14 +22,14 @@ export function* addMember(
   if (members.some((each) => each.peerUrls.some((url) => request.peerUrls.includes(url)))) throw new EtcdError(errors.peerUrlExists);
   if (isLearner && members.filter((each) => each.isLearner).length >= config.maxLearners) throw new EtcdError(errors.tooManyLearners);
   const id = memberIdOf(request.peerUrls, config.token, Math.floor(server.host.clock.wallMs() / 1000));
-  const member: MemberInfo = { id, name: '', peerUrls: request.peerUrls, clientUrls: [], isLearner };
+  const member: EtcdMember = { id, name: '', peerUrls: request.peerUrls, clientUrls: [], isLearner };
   return yield* server.changeMembers(
     { changes: [{ kind: isLearner ? 'add-learner' : 'add-voter', member: id }], transition: 'auto' },
     { change: 'add', member },
   );
 }
 
-/** This member hears from all other voters, and has for a while. */
+/** Whether this member has been connected to all other voters for a while. */
 function isConnectedFully(server: EtcdServer): boolean {
   const nowMs = server.host.clock.nowMs();
   return server.membership.voters().every((each) => {

@@ -1,6 +1,7 @@
 // The cluster's members with their ids and addresses, and the ids of removed members.
+import type { EtcdMember } from '../../wire/etcd-rpc.ts';
 import { digest } from '../../wire/tls-handshake.ts';
-import type { MemberChange, MemberInfo, Request } from './request.ts';
+import type { MemberChange, Request } from './request.ts';
 
 /** Like etcd, hashes the peer URLs and the cluster token, plus the time for a member that is added later. */
 export function memberIdOf(peerUrls: readonly string[], token: string, addedSeconds?: number): string {
@@ -16,7 +17,7 @@ export function clusterIdOf(memberIds: readonly string[]): string {
 }
 
 /** `m1=https://1.2.3.4:2380,m2=...`; a name may appear more than once. */
-export function parseInitialCluster(text: string, token: string): readonly MemberInfo[] {
+export function parseInitialCluster(text: string, token: string): readonly EtcdMember[] {
   const urls = new Map<string, string[]>();
   for (const part of text.split(',')) {
     const at = part.indexOf('=');
@@ -32,16 +33,16 @@ export function parseInitialCluster(text: string, token: string): readonly Membe
 export const sameUrls = (a: readonly string[], b: readonly string[]): boolean => [...a].sort().join() === [...b].sort().join();
 
 export class Membership {
-  private members = new Map<string, MemberInfo>();
+  private members = new Map<string, EtcdMember>();
   private gone = new Set<string>();
   /** Members that a joining member learned from its peers and that its log does not list yet. */
-  private assumed = new Map<string, MemberInfo>();
+  private assumed = new Map<string, EtcdMember>();
 
-  assume(members: readonly MemberInfo[]): void {
+  assume(members: readonly EtcdMember[]): void {
     this.assumed = new Map(members.map((member) => [member.id, member]));
   }
 
-  list(): readonly MemberInfo[] {
+  list(): readonly EtcdMember[] {
     const all = this.assumed.size === 0 ? this.members : new Map([...this.assumed, ...this.members]);
     return [...all.values()].sort((a, b) => (a.id < b.id ? -1 : 1));
   }
@@ -49,10 +50,10 @@ export class Membership {
   hasPeerUrl(urls: readonly string[]): boolean {
     return [...this.members.values()].some((member) => member.peerUrls.some((url) => urls.includes(url)));
   }
-  voters(): readonly MemberInfo[] {
+  voters(): readonly EtcdMember[] {
     return this.list().filter((member) => !member.isLearner);
   }
-  get(id: string): MemberInfo | undefined {
+  get(id: string): EtcdMember | undefined {
     return this.members.get(id);
   }
   nameOf(id: string): string {
@@ -86,7 +87,7 @@ export class Membership {
     } else this.members.set(member.id, member);
   }
 
-  restore(members: readonly MemberInfo[], removed: readonly string[]): void {
+  restore(members: readonly EtcdMember[], removed: readonly string[]): void {
     this.members = new Map(members.map((member) => [member.id, member]));
     this.gone = new Set(removed);
     this.assumed.clear();
@@ -97,7 +98,7 @@ export class Membership {
   isReadyToAddVoter(): boolean {
     const voters = this.voters();
     const started = voters.filter((member) => member.name !== '').length;
-    // A single member may always get a second one, although that makes two of which one has not started.
+    // A single member may always add a second one, even though the cluster has no quorum until that one starts.
     if (started === 1 && voters.length === 1) return true;
     return started >= Math.floor((voters.length + 1) / 2) + 1;
   }

@@ -4,11 +4,11 @@ import { NetworkError } from '../../kernel/network/network-error.ts';
 import type { Connection, Host, Listener } from '../../kernel/host.ts';
 import type { Task, TaskHandle } from '../../kernel/task.ts';
 import type { RaftMessage } from '../../raft/message.ts';
+import type { EtcdMember } from '../../wire/etcd-rpc.ts';
 import type { PeerFirst, PeerFrame, PeerGone, PeerHello, PeerMembers } from '../../wire/raft-peer.ts';
 import { clientHandshake, serverHandshake } from '../../wire/tls-handshake.ts';
 import type { TlsIdentity } from '../../wire/tls.ts';
 import type { EtcdEvent } from './events.ts';
-import type { MemberInfo } from './request.ts';
 import { receiveSnapshot, sendSnapshot } from './snapshot-stream.ts';
 
 export interface PeerHandlers {
@@ -18,7 +18,7 @@ export interface PeerHandlers {
   /** Answers a question of another member. */
   ask(question: unknown): unknown;
   /** The members as this one knows them. */
-  members(): readonly MemberInfo[];
+  members(): readonly EtcdMember[];
   isRemoved(id: string): boolean;
   /** The others say that this member was removed. */
   removed(): void;
@@ -29,17 +29,17 @@ export interface PeerOptions {
   readonly clusterId: string;
   /** Where the others reach this member. */
   readonly peerUrls: readonly string[];
-  /** Undefined: plain. Read anew for every handshake, as certificates may be renewed. */
+  /** Undefined means no TLS. It is read for every handshake, because certificates may be renewed. */
   readonly clientTls: TlsIdentity | undefined;
   readonly serverTls: (TlsIdentity & { readonly requireClientCertificate: boolean }) | undefined;
 }
 
 interface Peer {
-  readonly info: MemberInfo;
+  readonly info: EtcdMember;
   /** The stream for sending to this peer. The peer dials it. */
   outgoing: Connection | undefined;
   reader: TaskHandle;
-  /** Since when its messages come in; undefined while they do not. */
+  /** When its messages began to arrive; undefined while it is disconnected. */
   activeSinceMs: number | undefined;
 }
 
@@ -78,7 +78,7 @@ export class Peers {
   }
 
   /** Replaces the set of known members. */
-  setMembers(members: readonly MemberInfo[]): void {
+  setMembers(members: readonly EtcdMember[]): void {
     const { memberId } = this.options;
     // A member that has just been added stands in the log without a name until it publishes it.
     this.self = members.find((each) => each.id === memberId)?.name || this.self;
@@ -119,7 +119,7 @@ export class Peers {
   isActive(id: string): boolean {
     return this.peers.get(id)?.activeSinceMs !== undefined;
   }
-  /** World time; undefined while nothing comes in. */
+  /** When the member's messages began to arrive, in world time; undefined while it is disconnected. */
   activeSinceMs(id: string): number | undefined {
     return this.peers.get(id)?.activeSinceMs;
   }
@@ -143,7 +143,7 @@ export class Peers {
     this.host.tasks.spawn(`snapshot to ${peer.info.name || to}`, this.streamSnapshot(peer.info, m, done));
   }
 
-  private *streamSnapshot(info: MemberInfo, m: RaftMessage, done: (arrived: boolean) => void): Task<void> {
+  private *streamSnapshot(info: EtcdMember, m: RaftMessage, done: (arrived: boolean) => void): Task<void> {
     let connection: Connection | undefined;
     try {
       connection = yield* dialPeer(this.host, info.peerUrls[0] as string, this.options.clientTls);
@@ -256,7 +256,7 @@ export class Peers {
   /** Adds a member that this log does not know yet; it may be the leader. Like rafthttp's remotes. */
   private addRemote({ from: id, peerUrls }: PeerHello): Peer | undefined {
     if (peerUrls.length === 0) return undefined;
-    const info: MemberInfo = { id, name: '', peerUrls, clientUrls: [], isLearner: false };
+    const info: EtcdMember = { id, name: '', peerUrls, clientUrls: [], isLearner: false };
     const peer: Peer = {
       info,
       outgoing: undefined,

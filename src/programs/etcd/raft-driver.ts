@@ -125,7 +125,7 @@ export class RaftDriver {
       this.send(ready.messages);
       if (commitEvent) this.host.trace.follow(cause);
       if (ready.mustSync) {
-        // busy stays: the disk task goes on from here.
+        // The driver stays busy until the disk task has finished this Ready.
         this.busySinceMs = this.host.clock.nowMs();
         this.warned = false;
         this.work.put(ready);

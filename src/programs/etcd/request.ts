@@ -3,6 +3,7 @@ import type {
   CompactionRequest,
   Compare,
   DeleteRangeRequest,
+  EtcdMember,
   PutRequest,
   RangeRequest,
   RequestOp,
@@ -10,15 +11,6 @@ import type {
 } from '../../wire/etcd-rpc.ts';
 import { errors, EtcdError } from './errors.ts';
 import type { Alarm } from './server-snapshot.ts';
-
-export interface MemberInfo {
-  readonly id: string;
-  /** '' until it has started and said its name. */
-  readonly name: string;
-  readonly peerUrls: readonly string[];
-  readonly clientUrls: readonly string[];
-  readonly isLearner: boolean;
-}
 
 export type Request =
   | { readonly kind: 'put'; readonly body: PutRequest }
@@ -31,7 +23,7 @@ export type Request =
   | { readonly kind: 'lease-checkpoint'; readonly remaining: readonly { readonly id: string; readonly seconds: number }[] }
   | { readonly kind: 'alarm'; readonly action: 'ACTIVATE' | 'DEACTIVATE'; readonly alarm: Alarm }
   | { readonly kind: 'cluster-version'; readonly version: string }
-  /** A member that started says its name and where clients find it. */
+  /** A started member publishes its name and client URLs. */
   | { readonly kind: 'publish'; readonly id: string; readonly name: string; readonly clientUrls: readonly string[] };
 
 /** Data of a normal entry. */
@@ -50,7 +42,7 @@ export interface MemberChange {
   readonly id: string;
   readonly cause: number;
   readonly change: 'add' | 'remove' | 'promote' | 'update';
-  readonly member: MemberInfo;
+  readonly member: EtcdMember;
 }
 
 /** The key that a request is about, for showing. */

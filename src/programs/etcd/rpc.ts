@@ -224,7 +224,7 @@ function* alarm(server: EtcdServer, request: AlarmRequest): Task<unknown> {
   return { header: server.header(), alarms: chosen };
 }
 
-/** As etcd prints one. */
+/** An alarm in etcd's text format. */
 const alarmText = (each: { readonly memberId: string; readonly alarm: AlarmType }): string =>
   `memberID:${BigInt(`0x${each.memberId}`)} alarm:${each.alarm} `;
 

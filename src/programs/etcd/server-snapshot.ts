@@ -1,7 +1,7 @@
 // A member's complete state at one index, as stored in snapshots.
+import type { EtcdMember } from '../../wire/etcd-rpc.ts';
 import type { LeaseSnapshot } from './lessor.ts';
 import type { StoreSnapshot } from './mvcc/store.ts';
-import type { MemberInfo } from './request.ts';
 
 export type AlarmType = 'NOSPACE' | 'CORRUPT';
 
@@ -13,7 +13,7 @@ export interface Alarm {
 export interface ServerSnapshot {
   readonly store: StoreSnapshot;
   readonly leases: readonly LeaseSnapshot[];
-  readonly members: readonly MemberInfo[];
+  readonly members: readonly EtcdMember[];
   /** Ids of removed members, which may never rejoin. */
   readonly removed: readonly string[];
   readonly alarms: readonly Alarm[];

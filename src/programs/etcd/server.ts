@@ -29,7 +29,7 @@ import type { Alarm, ServerSnapshot } from './server-snapshot.ts';
 import { EtcdState, type Outcome, type StateListener } from './state.ts';
 import type { WatchHub } from './watch.ts';
 
-/** As etcd: 5 s, and time for two elections. */
+/** As in etcd, a request may take this long plus two election timeouts. */
 const requestBaseMs = 5000;
 const maxBytesPerMessage = 1024 * 1024;
 /** A removed member keeps running this long, so that its last messages reach the others. */
@@ -290,7 +290,7 @@ export class EtcdServer implements StateMachine, StateListener {
     }
   }
 
-  /** The backend's file is written anew; nothing is served meanwhile. */
+  /** Rewrites the backend file. Requests wait meanwhile. */
   *defragment(): Task<void> {
     yield* this.awaitBackend();
     const { host, store } = this;

@@ -1,5 +1,4 @@
-// One record of the write-ahead log with its checksum. As in etcd, each record's checksum goes on from the one before, so that none can be
-// left out.
+// A record of the write-ahead log. As in etcd, each checksum continues the previous one, so a missing record is detected.
 import type { Entry, HardState } from '../../raft/message.ts';
 import { mixNumber, mixText, weigh } from './weight.ts';
 
@@ -55,7 +54,7 @@ export type LogReading =
   | { readonly records: readonly WalContent[]; readonly crc: number; readonly end: 'torn' }
   | { readonly end: 'corrupt'; readonly reason: string };
 
-/** Reads one segment, whose chain goes on from `previous`. `isLast`: only the end of the last segment can be torn. */
+/** Reads one segment, whose checksums continue `previous`. Only the last segment may have a torn end. */
 export function readSegment(log: readonly unknown[], previous: number, isLast: boolean): LogReading {
   const records: WalContent[] = [];
   let crc = previous;

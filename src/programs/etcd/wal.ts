@@ -4,6 +4,7 @@ import { DiskFull } from '../../kernel/machine/disk-full.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { Entry, HardState, Snapshot } from '../../raft/message.ts';
 import { Fatal } from './fatal.ts';
+import { logLine } from './log.ts';
 import { readSnapshot, writeSnapshot } from './snapshot-file.ts';
 import { crcOf, readSegment, type Metadata, type WalContent, type WalRecord } from './wal-record.ts';
 
@@ -16,15 +17,21 @@ export interface Recovered {
   readonly tracedIndex: number;
 }
 
+interface Segment {
+  readonly path: string;
+  readonly seq: number;
+  readonly firstIndex: number;
+}
+
 const hex = (value: number): string => value.toString(16).padStart(16, '0');
-/** As etcd warns of a slow fdatasync. */
+/** etcd warns about an fdatasync that takes longer. */
 const slowSyncMs = 1000;
 
 export class Wal {
   private readonly folder: string;
   private readonly snapFolder: string;
   private metadata: Metadata | undefined;
-  private segments: { readonly path: string; readonly seq: number; readonly firstIndex: number }[] = [];
+  private segments: Segment[] = [];
   private lastState: HardState | undefined;
   private crc = 0;
   /** Called after a slow sync. */
@@ -49,13 +56,15 @@ export class Wal {
       return undefined;
     }
     this.metadata = first.metadata;
+    // A snapshot file is valid only if the log has its marker.
     const valid = new Set<string>();
     for (const record of records) if (record.t === 'snapshot') valid.add(`${hex(record.term)}-${hex(record.index)}`);
     const snapshot = this.newestSnapshot(valid);
     const base = snapshot?.index ?? 0;
     const { hardState, entries, tracedIndex } = replay(records, base);
     const start = entries[0];
-    if (start !== undefined ? start.index > base + 1 : hardState.commit > base)
+    const hasGap = start === undefined ? hardState.commit > base : start.index > base + 1;
+    if (hasGap)
       throw new Fatal(
         'failed to recover v3 backend from snapshot',
         "failed to find database snapshot file (snap: snapshot file doesn't exist)",
@@ -76,8 +85,7 @@ export class Wal {
         // A torn record is the last write and was never acknowledged, so it can be dropped.
         disk.rewriteLog(path, reading.records.length, []);
         this.host.output.error(
-          `{"level":"info","msg":"repairing WAL","path":"${path}"}\n` +
-            `{"level":"warn","msg":"repaired WAL","path":"${path}","error":"unexpected EOF"}\n`,
+          logLine('info', 'repairing WAL', { path }) + logLine('warn', 'repaired WAL', { path, error: 'unexpected EOF' }),
         );
       }
       for (const record of reading.records) all.push(record);
@@ -96,7 +104,7 @@ export class Wal {
       const file = disk.read(path);
       const snapshot = readSnapshot(file);
       if (snapshot === undefined) {
-        this.host.output.error(`{"level":"warn","msg":"failed to read a snap file","path":"${path}","error":"snap: crc mismatch"}\n`);
+        this.host.output.error(logLine('warn', 'failed to read a snap file', { path, error: 'snap: crc mismatch' }));
         disk.write(`${path}.broken`, file);
         disk.remove(path);
       } else if (best === undefined || snapshot.index > best.index) best = snapshot;
@@ -121,7 +129,7 @@ export class Wal {
   private append(content: WalContent): void {
     this.crc = crcOf(this.crc, content);
     this.orDie('failed to save Raft hard state and entries', () =>
-      this.host.disk.append((this.segments.at(-1) as { path: string }).path, { crc: this.crc, content } satisfies WalRecord),
+      this.host.disk.append((this.segments.at(-1) as Segment).path, { crc: this.crc, content } satisfies WalRecord),
     );
   }
 
@@ -130,8 +138,7 @@ export class Wal {
     try {
       write();
     } catch (error) {
-      if (error instanceof DiskFull)
-        this.host.output.error(`{"level":"fatal","msg":${JSON.stringify(message)},"error":${JSON.stringify(error.message)}}\n`);
+      if (error instanceof DiskFull) this.host.output.error(logLine('fatal', message, { error: error.message }));
       throw error;
     }
   }
@@ -152,7 +159,7 @@ export class Wal {
     if (tookMs > slowSyncMs) this.onSlowSync(tookMs);
   }
 
-  /** Writes the snapshot, then its marker in the WAL, then deletes the obsolete files. */
+  /** Writes the snapshot and its marker, then deletes obsolete files. One that was `received` from the leader replaces the whole log. */
   *saveSnapshot(snapshot: Snapshot, received: boolean, nextIndex: () => number): Task<void> {
     const { disk } = this.host;
     this.orDie('failed to save Raft snapshot', () =>
@@ -164,18 +171,16 @@ export class Wal {
     this.openSegment(nextIndex());
     this.append({ t: 'snapshot', index: snapshot.index, term: snapshot.term, received: false });
     yield* this.sync();
-    while (this.segments.length > 1 && (received || (this.segments[1] as { firstIndex: number }).firstIndex <= snapshot.index + 1)) {
-      disk.remove((this.segments.shift() as { path: string }).path);
+    while (this.segments.length > 1 && (received || (this.segments[1] as Segment).firstIndex <= snapshot.index + 1)) {
+      disk.remove((this.segments.shift() as Segment).path);
     }
     const files = disk.list(this.snapFolder).filter((path) => path.endsWith('.snap'));
     for (const path of files.slice(0, -2)) disk.remove(path);
   }
 }
 
-function replay(
-  records: readonly WalContent[],
-  base: number,
-): { readonly hardState: HardState; readonly entries: readonly Entry[]; readonly tracedIndex: number } {
+/** Rebuilds Raft's state from the records. `base` is the index of the snapshot. */
+function replay(records: readonly WalContent[], base: number): Pick<Recovered, 'hardState' | 'entries' | 'tracedIndex'> {
   let hardState: HardState = { term: 0, vote: '', commit: 0 };
   let tracedIndex = 0;
   let entries: Entry[] = [];
@@ -196,7 +201,7 @@ function replay(
   return { hardState, entries: entries.filter((entry) => entry.index > base), tracedIndex };
 }
 
-function segmentOf(path: string): { path: string; seq: number; firstIndex: number } {
+function segmentOf(path: string): Segment {
   const name = path.slice(path.lastIndexOf('/') + 1, -4);
   const [seq, firstIndex] = name.split('-');
   return { path, seq: Number.parseInt(seq as string, 16), firstIndex: Number.parseInt(firstIndex as string, 16) };

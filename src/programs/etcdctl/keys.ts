@@ -3,7 +3,7 @@ import { definedFields, omitEmpty } from '../../api/meta/defined-fields.ts';
 import type { Flags } from '../../client/flags.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { DeleteRangeRequest, DeleteRangeResponse, PutRequest, PutResponse, RangeRequest, RangeResponse } from '../../wire/etcd-rpc.ts';
-import { Failure, type Session } from './session.ts';
+import { badArguments, Failure, type Session } from './session.ts';
 import { fieldsHeader, fieldsKv, jsonHeader, jsonKv, simpleKv } from './values.ts';
 
 /** The words of one command: of the command line, or of a line of a transaction. */
@@ -19,10 +19,11 @@ export function prefixEnd(prefix: string): string {
 
 export function rangeOf({ args, flags }: CommandLine, command: string): { key: string; rangeEnd?: string } {
   if (flags.bool('prefix') && flags.bool('from-key'))
-    throw new Failure('`--prefix` and `--from-key` cannot be set at the same time, choose one', 128);
-  if (args.length === 0) throw new Failure(`${command} command needs one argument as key and an optional argument as range_end`, 128);
+    throw new Failure('`--prefix` and `--from-key` cannot be set at the same time, choose one', badArguments);
+  if (args.length === 0)
+    throw new Failure(`${command} command needs one argument as ` + 'key and an optional argument as range_end', badArguments);
   if (args.length > 1 && (flags.bool('prefix') || flags.bool('from-key')))
-    throw new Failure('too many arguments, only accept one argument when `--prefix` or `--from-key` is set', 128);
+    throw new Failure('too many arguments, only accept one argument when `--prefix` or `--from-key` is set', badArguments);
   const key = args[0] as string;
   if (flags.bool('prefix')) return { key: key === '' ? '\0' : key, rangeEnd: prefixEnd(key) };
   if (flags.bool('from-key')) return { key: key === '' ? '\0' : key, rangeEnd: '\0' };
@@ -38,10 +39,13 @@ export function putRequest({ args, flags }: CommandLine, value = args[1]): PutRe
   const key = args[0];
   const ignoreValue = flags.bool('ignore-value');
   if (key === undefined || (value === undefined && !ignoreValue))
-    throw new Failure('put command needs 1 argument and input from stdin or 2 arguments', 128);
+    throw new Failure('put command needs 1 argument and input from stdin or 2 arguments', badArguments);
   const lease = flags.get('lease');
   if (lease !== undefined && !/^[0-9a-f]{1,16}$/i.test(lease))
-    throw new Failure(`bad lease ID (strconv.ParseInt: parsing ${JSON.stringify(lease)}: invalid syntax), expecting ID in Hex`, 128);
+    throw new Failure(
+      `bad lease ID (strconv.ParseInt: parsing ${JSON.stringify(lease)}: ` + 'invalid syntax), expecting ID in Hex',
+      badArguments,
+    );
   return {
     key,
     value: ignoreValue ? undefined : value,
@@ -77,7 +81,7 @@ export function getRequest(words: CommandLine): RangeRequest {
   const { flags } = words;
   const keysOnly = flags.bool('keys-only');
   const countOnly = flags.bool('count-only');
-  if (keysOnly && countOnly) throw new Failure('`--keys-only` and `--count-only` cannot be set at the same time, choose one', 128);
+  if (keysOnly && countOnly) throw new Failure('`--keys-only` and `--count-only` cannot be set at the same time, choose one', badArguments);
   const consistency = flags.get('consistency') ?? 'l';
   if (consistency !== 'l' && consistency !== 's') throw new Failure(`unknown consistency flag ${JSON.stringify(consistency)}`, 4);
   const order = (flags.get('order') ?? '').toUpperCase();
@@ -106,8 +110,8 @@ export function getRequest(words: CommandLine): RangeRequest {
 export function* get(session: Session): Task<void> {
   const request = getRequest(session);
   if (session.flags.bool('print-value-only') && session.output !== 'simple')
-    throw new Failure('print-value-only is only for `--write-out=simple`', 128);
-  if (session.output === 'table') throw new Failure('table is not supported as output format for get', 128);
+    throw new Failure('print-value-only is only for `--write-out=simple`', badArguments);
+  if (session.output === 'table') throw new Failure('table is not supported as output format for get', badArguments);
   const answer = yield* session.call<RangeResponse>('KV/Range', request);
   if (request.countOnly === true && session.output === 'simple') return;
   printGet(session, answer);
@@ -149,7 +153,7 @@ export function printDelete(session: Session, answer: DeleteRangeResponse): void
 }
 
 export function* compact(session: Session): Task<void> {
-  if (session.args.length !== 1) throw new Failure('compaction command needs 1 argument', 128);
+  if (session.args.length !== 1) throw new Failure('compaction command needs 1 argument', badArguments);
   const revision = Number(session.args[0]);
   if (!Number.isInteger(revision)) throw new Failure(`strconv.ParseInt: parsing ${JSON.stringify(session.args[0])}: invalid syntax`);
   yield* session.call('KV/Compact', { revision, physical: session.flags.bool('physical') });

@@ -1,13 +1,13 @@
 // lease grant, revoke, timetolive, list, keep-alive.
 import type { Task } from '../../kernel/task.ts';
 import type { ResponseHeader } from '../../wire/etcd-rpc.ts';
-import { Failure, type Session } from './session.ts';
+import { badArguments, Failure, type Session } from './session.ts';
 import { decimal, jsonHeader, padded } from './values.ts';
 
 export function* leaseGrant(session: Session): Task<void> {
   const [text] = session.args;
-  if (text === undefined || session.args.length !== 1) throw new Failure('lease grant command needs TTL argument', 128);
-  if (!/^-?\d+$/.test(text)) throw new Failure(`bad TTL (strconv.ParseInt: parsing ${JSON.stringify(text)}: invalid syntax)`, 128);
+  if (text === undefined || session.args.length !== 1) throw new Failure('lease grant command needs TTL argument', badArguments);
+  if (!/^-?\d+$/.test(text)) throw new Failure(`bad TTL (strconv.ParseInt: parsing ${JSON.stringify(text)}: invalid syntax)`, badArguments);
   const answer = yield* session.call<{ readonly header: ResponseHeader; readonly id: string; readonly ttl: number }>('Lease/LeaseGrant', {
     ttl: Number(text),
   });
@@ -21,9 +21,12 @@ export function* leaseGrant(session: Session): Task<void> {
 
 function leaseId(session: Session, problem: string): string {
   const [id] = session.args;
-  if (id === undefined || session.args.length !== 1) throw new Failure(problem, 128);
+  if (id === undefined || session.args.length !== 1) throw new Failure(problem, badArguments);
   if (!/^[0-9a-f]{1,16}$/i.test(id))
-    throw new Failure(`bad lease ID arg (strconv.ParseInt: parsing ${JSON.stringify(id)}: invalid syntax), expecting ID in Hex`, 128);
+    throw new Failure(
+      'bad lease ID arg (strconv.ParseInt: ' + `parsing ${JSON.stringify(id)}: invalid syntax), expecting ID in Hex`,
+      badArguments,
+    );
   return id.toLowerCase();
 }
 

@@ -2,14 +2,14 @@
 import type { Task } from '../../kernel/task.ts';
 import type { ResponseHeader } from '../../wire/etcd-rpc.ts';
 import { chosenEndpoints, type StatusResponse } from './endpoints.ts';
-import { Failure, type Session } from './session.ts';
+import { badArguments, Failure, type Session } from './session.ts';
 import { decimal, jsonHeader } from './values.ts';
 
 export function* moveLeader(session: Session): Task<void> {
-  if (session.args.length !== 1) throw new Failure('move-leader command needs 1 argument', 128);
+  if (session.args.length !== 1) throw new Failure('move-leader command needs 1 argument', badArguments);
   const target = (session.args[0] as string).toLowerCase();
   if (!/^[0-9a-f]{1,16}$/.test(target))
-    throw new Failure(`strconv.ParseUint: parsing ${JSON.stringify(session.args[0])}: invalid syntax`, 128);
+    throw new Failure(`strconv.ParseUint: parsing ${JSON.stringify(session.args[0])}: invalid syntax`, badArguments);
   for (const endpoint of session.endpoints) {
     const status = yield* session.callAt<StatusResponse>(endpoint, 'Maintenance/Status', {});
     if (status.header.memberId !== status.leader) continue;
@@ -17,11 +17,11 @@ export function* moveLeader(session: Session): Task<void> {
     session.print(`Leadership transferred from ${status.leader} to ${target}\n`);
     return;
   }
-  throw new Failure(`no leader endpoint given at [${session.endpoints.join(' ')}]`, 128);
+  throw new Failure(`no leader endpoint given at [${session.endpoints.join(' ')}]`, badArguments);
 }
 
 export function* snapshotSave(session: Session): Task<void> {
-  if (session.args.length !== 1) throw new Failure('snapshot save expects one argument', 128);
+  if (session.args.length !== 1) throw new Failure('snapshot save expects one argument', badArguments);
   if (session.endpoints.length !== 1)
     throw new Failure(`snapshot must be requested to one selected node, not multiple [${session.endpoints.join(' ')}]`, 5);
   const { host } = session;
@@ -77,7 +77,8 @@ export interface Alarm {
 
 /** alarm list, alarm disarm: prints the alarms there are, or those that were cleared. */
 export function* alarm(session: Session, action: 'GET' | 'DEACTIVATE'): Task<void> {
-  if (session.args.length > 0) throw new Failure(`alarm ${action === 'GET' ? 'list' : 'disarm'} command accepts no arguments`, 128);
+  if (session.args.length > 0)
+    throw new Failure(`alarm ${action === 'GET' ? 'list' : 'disarm'} ` + 'command accepts no arguments', badArguments);
   const { header, alarms } = yield* session.call<{ readonly header: ResponseHeader; readonly alarms: readonly Alarm[] }>(
     'Maintenance/Alarm',
     { action },

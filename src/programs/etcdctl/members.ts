@@ -1,22 +1,16 @@
 // member list, add, remove, promote, update.
 import type { Task } from '../../kernel/task.ts';
-import type { ResponseHeader } from '../../wire/etcd-rpc.ts';
-import { Failure, type Session } from './session.ts';
+import type { EtcdMember, ResponseHeader } from '../../wire/etcd-rpc.ts';
+import { badArguments, Failure, type Session } from './session.ts';
 import { drawTable } from '../../client/table.ts';
 import { decimal, fieldsHeader, jsonHeader, padded } from './values.ts';
 
-export interface Member {
-  readonly id: string;
-  readonly name: string;
-  readonly peerUrls: readonly string[];
-  readonly clientUrls: readonly string[];
-  readonly isLearner: boolean;
-}
 export interface MemberListResponse {
   readonly header: ResponseHeader;
-  readonly members: readonly Member[];
+  readonly members: readonly EtcdMember[];
 }
-const memberRow = (member: Member): string[] => [
+
+const memberRow = (member: EtcdMember): string[] => [
   member.id,
   member.name === '' ? 'unstarted' : 'started',
   member.name,
@@ -25,7 +19,7 @@ const memberRow = (member: Member): string[] => [
   String(member.isLearner),
 ];
 
-function jsonMember(member: Member): string {
+function jsonMember(member: EtcdMember): string {
   const urls = (list: readonly string[]): string => list.map((url) => JSON.stringify(url)).join(',');
   const nameJson = member.name === '' ? '' : `,"name":${JSON.stringify(member.name)}`;
   const clientUrlsJson = member.clientUrls.length === 0 ? '' : `,"clientURLs":[${urls(member.clientUrls)}]`;
@@ -41,7 +35,7 @@ export function* memberList(session: Session): Task<void> {
   if (session.output === 'json')
     return session.print(`{"header":${jsonHeader(answer.header)},"members":[${answer.members.map(jsonMember).join(',')}]}\n`);
   if (session.output === 'fields') {
-    const each = (member: Member): string => {
+    const fieldsOf = (member: EtcdMember): string => {
       const peerLines = member.peerUrls.map((url) => `"PeerURL" : ${JSON.stringify(url)}\n`).join('');
       const clientLines = member.clientUrls.map((url) => `"ClientURL" : ${JSON.stringify(url)}\n`).join('');
       return (
@@ -49,19 +43,19 @@ export function* memberList(session: Session): Task<void> {
         `${peerLines}${clientLines}"IsLearner" : ${member.isLearner}\n\n`
       );
     };
-    return session.print(fieldsHeader(answer.header) + answer.members.map(each).join(''));
+    return session.print(fieldsHeader(answer.header) + answer.members.map(fieldsOf).join(''));
   }
   session.print(rows.map((row) => `${row.join(', ')}\n`).join(''));
 }
 
 export function* memberAdd(session: Session): Task<void> {
-  if (session.args.length < 1) throw new Failure('member name not provided', 128);
-  if (session.args.length > 1) throw new Failure('too many arguments', 128);
+  if (session.args.length < 1) throw new Failure('member name not provided', badArguments);
+  if (session.args.length > 1) throw new Failure('too many arguments', badArguments);
   const name = session.args[0] as string;
   const peerUrls = session.flags.list('peer-urls');
-  if (peerUrls.length === 0) throw new Failure('member peer urls not provided', 128);
+  if (peerUrls.length === 0) throw new Failure('member peer urls not provided', badArguments);
   const isLearner = session.flags.bool('learner');
-  const answer = yield* session.call<{ header: ResponseHeader; member: Member; members: readonly Member[] }>('Cluster/MemberAdd', {
+  const answer = yield* session.call<{ header: ResponseHeader; member: EtcdMember; members: readonly EtcdMember[] }>('Cluster/MemberAdd', {
     peerUrls,
     isLearner,
   });
@@ -81,17 +75,20 @@ export function* memberAdd(session: Session): Task<void> {
 }
 
 function memberId(session: Session): string {
-  if (session.args.length !== 1) throw new Failure('member ID is not provided', 128);
+  if (session.args.length !== 1) throw new Failure('member ID is not provided', badArguments);
   const text = session.args[0] as string;
   if (!/^[0-9a-f]{1,16}$/i.test(text))
-    throw new Failure(`bad member ID arg (strconv.ParseUint: parsing ${JSON.stringify(text)}: invalid syntax), expecting ID in Hex`, 128);
+    throw new Failure(
+      'bad member ID arg (strconv.ParseUint: ' + `parsing ${JSON.stringify(text)}: invalid syntax), expecting ID in Hex`,
+      badArguments,
+    );
   return text.toLowerCase().replace(/^0+(?=.)/, '');
 }
 
 /** Changes the member that the command names. `done` is the verb for the output. */
 function* changeMember(session: Session, method: string, body: object, done: string): Task<void> {
   const id = memberId(session);
-  const answer = yield* session.call<{ header: ResponseHeader; members?: readonly Member[] }>(method, { id, ...body });
+  const answer = yield* session.call<{ header: ResponseHeader; members?: readonly EtcdMember[] }>(method, { id, ...body });
   if (session.output === 'json')
     return session.print(`{"header":${jsonHeader(answer.header)},"members":[${(answer.members ?? []).map(jsonMember).join(',')}]}\n`);
   session.print(`Member ${padded(id)} ${done} cluster ${padded(answer.header.clusterId)}\n`);
@@ -106,8 +103,8 @@ export function* memberPromote(session: Session): Task<void> {
 }
 
 export function* memberUpdate(session: Session): Task<void> {
-  memberId(session);
+  memberId(session); // A bad id is reported before missing URLs.
   const peerUrls = session.flags.list('peer-urls');
-  if (peerUrls.length === 0) throw new Failure('member peer urls not provided', 128);
+  if (peerUrls.length === 0) throw new Failure('member peer urls not provided', badArguments);
   yield* changeMember(session, 'Cluster/MemberUpdate', { peerUrls }, 'updated in');
 }

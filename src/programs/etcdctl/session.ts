@@ -9,6 +9,9 @@ import { HttpClient } from '../../wire/http-client.ts';
 import { loadCertificates, loadKeyPair } from '../../wire/tls-handshake.ts';
 import type { TlsIdentity } from '../../wire/tls.ts';
 
+/** The exit code for a wrong command line. */
+export const badArguments = 128;
+
 /** Ends the program with a message and etcdctl's exit code: 1 error, 5 bad connection arguments, 128 bad arguments. */
 export class Failure extends Error {
   readonly exitCode: number;
@@ -45,12 +48,12 @@ export const booleans: readonly string[] = [
   'once',
 ];
 
-/** As --keepalive-time and --keepalive-timeout have it: how a watch learns that its member is gone. */
+/** The defaults of --keepalive-time and --keepalive-timeout. They let a watch detect that its member is gone. */
 const keepAlive = { idleMs: 2000, timeoutMs: 6000 };
 
 export class Session {
   readonly flags: Flags;
-  /** Without the words of the command. */
+  /** The arguments after the command's name. */
   args: readonly string[];
   readonly output: string;
   endpoints: readonly string[];
@@ -76,7 +79,7 @@ export class Session {
     const setting = (name: string): string | undefined => flags.get(name) ?? host.env[`ETCDCTL_${name.toUpperCase().replaceAll('-', '_')}`];
     this.output = setting('write-out') ?? 'simple';
     if (!['simple', 'table', 'json', 'fields', 'protobuf'].includes(this.output))
-      throw new Failure(`unsupported output format ${this.output}`, 128);
+      throw new Failure(`unsupported output format ${this.output}`, badArguments);
     this.endpoints = (setting('endpoints') ?? '127.0.0.1:2379').split(',').filter((each) => each !== '');
     this.timeoutMs = flags.durationMs('command-timeout', 5000);
     const cert = setting('cert');

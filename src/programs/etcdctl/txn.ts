@@ -3,11 +3,11 @@ import { parseFlags } from '../../client/flags.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { Compare, RequestOp, TxnRequest, TxnResponse } from '../../wire/etcd-rpc.ts';
 import { deleteRequest, getRequest, printDelete, printGet, printPut, putRequest } from './keys.ts';
-import { booleans, Failure, type Session } from './session.ts';
+import { badArguments, booleans, Failure, type Session } from './session.ts';
 import { jsonHeader } from './values.ts';
 
 export function* txn(session: Session): Task<void> {
-  if (session.args.length > 0) throw new Failure('txn command does not accept argument', 128);
+  if (session.args.length > 0) throw new Failure('txn command does not accept argument', badArguments);
   const isInteractive = session.flags.bool('interactive');
   const lines = new Lines(session);
   const prompt = (text: string): void => {

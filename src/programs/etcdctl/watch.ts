@@ -1,4 +1,4 @@
-// watch: changes as they come. A stream that breaks is opened again at another endpoint, from the revision that was not seen yet.
+// etcdctl watch: prints changes. If the stream breaks, it resumes at another endpoint from the first unseen revision.
 import { NetworkError } from '../../kernel/network/network-error.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { WatchResponse } from '../../wire/etcd-rpc.ts';
@@ -7,7 +7,7 @@ import { rangeOf } from './keys.ts';
 import { Failure, type Session } from './session.ts';
 import { jsonHeader, jsonKv, simpleKv } from './values.ts';
 
-/** The next revision that was not seen; 0 until the first answer tells. */
+/** The first unseen revision; 0 before the first response. */
 interface Cursor {
   next: number;
 }

@@ -1,5 +1,5 @@
-// The images that clusters are made of and that Kubernetes' own tests run: which program an image's entry point is, and how large it is.
-// The cluster room writes these to the registries' disks. Everything else that is public is described in `known/`.
+// The images of the cluster's components and of Kubernetes' tests, with their entry points and sizes. `cluster/` writes them to the
+// registries' disks. `known/` describes all other public images.
 import { localhostPairFiles } from './agnhost/localhost-pair.ts';
 
 const agnhostAccounts = {

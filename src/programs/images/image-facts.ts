@@ -5,7 +5,7 @@ import type { ServerDescription } from './known/known-image.ts';
 import { knownImages } from './known/known-images.ts';
 
 export interface ImageFacts {
-  /** As the pod names it. */
+  /** The image reference from the pod spec. */
   readonly image: string;
   readonly programs?: Readonly<Record<string, string>>;
   readonly server?: ServerDescription;

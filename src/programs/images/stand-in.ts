@@ -10,7 +10,7 @@ import { standIn as standInName } from './image-content.ts';
 import { type ImageFacts, readImageFacts } from './image-facts.ts';
 import { findPortsInFlags } from './listening-ports.ts';
 
-/** Where such servers mostly listen, when neither the pod nor a flag says so. */
+/** The default ports, if neither the pod nor a flag names one. */
 const usualPorts = [80, 8080];
 const grpcHealth = '/grpc.health.v1.Health/Check';
 

@@ -1,10 +1,9 @@
-// kube-webhook-certgen: `create` keeps a certificate authority and a pair that it signed in a secret, `patch` tells a webhook's
-// configuration to trust it.
+// kube-webhook-certgen. `create` stores a new CA and a serving certificate in a Secret. `patch` puts that CA into a webhook configuration.
 import type { WebhookConfiguration } from '../../api/admissionregistration/types.ts';
 import type { Secret } from '../../api/generated/core-v1.ts';
 import { encodeBase64 } from '../../api/meta/base64.ts';
 import { formatTime } from '../../api/meta/time.ts';
-import { ApiError, isNotFound, isRequestError } from '../../client/api-error.ts';
+import { ignoring, isNotFound, isRequestError } from '../../client/api-error.ts';
 import type { ApiClient } from '../../client/contract.ts';
 import { type Flags, parseFlags } from '../../client/flags.ts';
 import { loadInClusterConfig } from '../../client/kubeconfig.ts';
@@ -46,13 +45,8 @@ type Log = (level: string, message: string) => void;
 function* create(host: Host, client: ApiClient, flags: Flags, log: Log): Task<void> {
   const namespace = flags.get('namespace') ?? 'default';
   const name = flags.get('secret-name') ?? '';
-  try {
-    yield* client.get<Secret>(refs.secrets, namespace, name);
-    log('info', 'secret already exists');
-    return;
-  } catch (error) {
-    if (!(error instanceof ApiError) || !isNotFound(error)) throw error;
-  }
+  const existing = yield* ignoring(isNotFound, client.get(refs.secrets, namespace, name));
+  if (existing !== undefined) return log('info', 'secret already exists');
   const notBeforeMs = host.clock.wallMs() - 300_000;
   const validity = { notBeforeMs, notAfterMs: notBeforeMs + hundredYearsMs };
   const authority = issueCertificate(host.random, { commonName: 'nil1', isCa: true, usages: [], ...validity });

@@ -82,7 +82,7 @@ export function* answerHealth(
   return { status: 200, headers, body: `${lines.join('\n')}\n${which} check passed\n` };
 }
 
-/** As the real check: etcd is asked once a second at most, however many probes ask us. */
+/** Like upstream, queries etcd at most once a second, however many probes arrive. */
 export function etcdCheck(host: Host, etcd: EtcdClient): () => Task<string | undefined> {
   let askedMs = -Infinity;
   let problem: string | undefined;

@@ -58,7 +58,7 @@ export const forbidden = (of: ResourceName, name: string, why: string): ApiError
 export const forbiddenPath = (why: string): ApiError => failure(403, 'Forbidden', `forbidden: ${why}`, {});
 export const unauthorized = (): ApiError => failure(401, 'Unauthorized', 'Unauthorized');
 export const badRequest = (message: string): ApiError => failure(400, 'BadRequest', message);
-/** Custom resources have a handler of their own, and other words. */
+/** The error for built-in kinds. Custom resources have another message. */
 export const methodNotSupported = (of: ResourceName, verb: string): ApiError =>
   failure(405, 'MethodNotAllowed', `${verb} is not supported on resources of kind "${qualified(of)}"`, statusDetails(of));
 export const methodNotAllowed = (): ApiError =>

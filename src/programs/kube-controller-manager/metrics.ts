@@ -42,7 +42,7 @@ export function controllerManagerMetrics(host: Host, { startedMs, leads, request
   ];
 }
 
-/** Two controllers may call their queues the same, as the two of certificates do. */
+/** Groups the queues, because two controllers may use the same name (those for certificates do). */
 function byName(queues: readonly WorkQueue[]): ReadonlyMap<string, readonly WorkQueue[]> {
   const found = new Map<string, WorkQueue[]>();
   for (const queue of [...queues].sort((a, b) => (a.name < b.name ? -1 : 1))) {

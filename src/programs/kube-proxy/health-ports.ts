@@ -1,4 +1,4 @@
-// Health check node ports: where an outside load balancer asks whether this node has endpoints of a Service that keeps traffic local.
+// Serves health check node ports, which tell a load balancer whether this node has endpoints of a Service with a Local traffic policy.
 import type { Service } from '../../api/generated/core-v1.ts';
 import type { EndpointSlice } from '../../api/generated/discovery-v1.ts';
 import { klog } from '../../client/klog.ts';

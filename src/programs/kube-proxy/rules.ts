@@ -95,7 +95,7 @@ function backendsOf(slices: readonly EndpointSlice[], portName: string, protocol
   return [...found.values()].sort((a, b) => (a.address < b.address ? -1 : 1));
 }
 
-/** Ready ones; when there are none, those that are ending but still serve. */
+/** The ready backends, or else the terminating ones that still serve. */
 function chooseBackends(all: readonly Backend[], localOnly: boolean): readonly string[] {
   const usable = localOnly ? all.filter((each) => each.isLocal) : all;
   const ready = usable.filter((each) => each.isReady);

@@ -44,7 +44,7 @@ export interface Outcome {
   readonly preFilterRefusal: NodeRefused | undefined;
   /** Filters as prepared, for preemption to try things with. */
   readonly filters: readonly PreparedFilter[];
-  /** How many nodes were looked at: where the next cycle starts. */
+  /** How many nodes were checked. The next cycle starts after them. */
   readonly looked: number;
 }
 

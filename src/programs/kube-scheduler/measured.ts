@@ -3,7 +3,7 @@ import { Histogram, doubling, Counter } from '../../wire/metrics.ts';
 
 export type AttemptResult = 'scheduled' | 'unschedulable' | 'error';
 
-/** Above it attempts are not told apart. */
+/** Attempt counts above this share one label. */
 const maxLabelled = 15;
 
 export class Measured {

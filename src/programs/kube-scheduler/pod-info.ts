@@ -36,7 +36,7 @@ export interface PodInfo {
   readonly priority: number;
   readonly terminating: boolean;
   readonly requests: Resources;
-  /** With assumed amounts for containers that ask for nothing. */
+  /** The requests for scoring, with defaults for containers that have none. */
   readonly scoredRequests: Resources;
   readonly hostPorts: readonly { readonly protocol: string; readonly ip: string; readonly port: number }[];
   readonly requiredAffinity: readonly AffinityTerm[];

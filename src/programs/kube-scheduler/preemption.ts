@@ -9,7 +9,7 @@ import type { PodInfo } from './pod-info.ts';
 import { compileSelector } from '../../api/meta/compiled-selector.ts';
 
 export interface Preemption {
-  /** Where room will be made; '' when nowhere. */
+  /** The nominated node, or '' if preemption does not help. */
   readonly node: string;
   readonly victims: readonly PodInfo[];
   readonly message: string;

@@ -111,7 +111,7 @@ export class SchedulingQueue {
     return woken;
   }
 
-  /** Moves pods whose time has come; returns when to look again. */
+  /** Activates the pods whose wait is over. Returns the time for the next flush. */
   flush(nowMs: number): number {
     let next = Infinity;
     for (const entry of this.backoff.values()) {

@@ -53,7 +53,7 @@ class VolumeBindingError extends PlainError {}
 const bindTimeoutMs = 600_000;
 
 export class VolumeBinder implements VolumeView {
-  /** Volumes that a pod on its way will get, though their objects do not say so yet. */
+  /** Volumes that are reserved for a pod being bound, before their objects show it. */
   private readonly taken = new Set<string>();
 
   constructor(

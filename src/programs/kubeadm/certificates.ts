@@ -39,7 +39,7 @@ export type Authorities = Readonly<Record<AuthorityName, KeyPair>>;
 type Names = Omit<CertificateRequest, 'notBeforeMs' | 'notAfterMs'>;
 
 export interface CertificateSpec {
-  /** As `kubeadm certs renew NAME` calls it. */
+  /** The name for `kubeadm certs renew NAME`. */
   readonly name: string;
   /** Below /etc/kubernetes/pki, without `.crt`. */
   readonly file: string;

@@ -47,7 +47,7 @@ function planFromFiles(context: Context): ClusterPlan {
   try {
     endpoint = loadKubeconfig(context.host, `${kubernetesFolder}/admin.conf`).server.replace(/^https:\/\//, '');
   } catch {
-    // Without an admin.conf the machine itself is as good a guess as any.
+    // Without an admin.conf, fall back to this machine's own address.
   }
   return makePlan({
     kubernetesVersion,

@@ -2,20 +2,12 @@
 import type { Host } from '../../kernel/host.ts';
 import { NetworkError } from '../../kernel/network/network-error.ts';
 import type { Task } from '../../kernel/task.ts';
-import type { RpcError } from '../../wire/etcd-rpc.ts';
+import type { EtcdMember, RpcError } from '../../wire/etcd-rpc.ts';
 import { HttpClient } from '../../wire/http-client.ts';
 import { loadCertificates, loadKeyPair } from '../../wire/tls-handshake.ts';
 import type { TlsIdentity } from '../../wire/tls.ts';
 import { pkiFolder } from './certificates.ts';
 import { Failure } from './context.ts';
-
-export interface EtcdMember {
-  readonly id: string;
-  readonly name: string;
-  readonly peerUrls: readonly string[];
-  readonly clientUrls: readonly string[];
-  readonly isLearner: boolean;
-}
 
 export class EtcdMembers {
   private readonly tls: TlsIdentity;
@@ -50,7 +42,7 @@ export class EtcdMembers {
     yield* this.call('Cluster/MemberRemove', { id });
   }
 
-  /** Again for up to two minutes, as kubeadm does: etcd refuses a new member while another has only just come. */
+  /** Retries for up to two minutes, as kubeadm does, because etcd refuses a new member shortly after another has joined. */
   private *callUntil<T>(method: string, body: unknown): Task<T> {
     const deadlineMs = this.host.clock.nowMs() + 120_000;
     for (;;) {
@@ -64,7 +56,7 @@ export class EtcdMembers {
     }
   }
 
-  /** Each endpoint in turn; throws Failure with etcd's words when one refuses, NetworkError when none answers. */
+  /** Tries each endpoint in turn. Throws Failure if one refuses, and NetworkError if none answers. */
   private *call<T>(method: string, body: unknown): Task<T> {
     let broken: NetworkError | undefined;
     for (const endpoint of this.endpoints) {

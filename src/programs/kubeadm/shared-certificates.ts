@@ -55,7 +55,7 @@ function shuffle(bytes: readonly number[], key: string): number[] {
   });
 }
 
-/** Uploads; the Secret belongs to a short-lived token and goes with it after two hours. */
+/** Uploads the certificates to a Secret. A token owns it, so it is deleted with that token after two hours. */
 export function* uploadCertificates(context: Context, api: ApiClient, key: string): Task<void> {
   context.phase('upload-certs');
   const data: Record<string, string> = {};

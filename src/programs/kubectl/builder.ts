@@ -131,7 +131,7 @@ export interface ListOptions {
   readonly chunkSize?: number;
 }
 
-/** A list request's refusal, as the builder words it. */
+/** Rewords the error of a list request as kubectl's builder does. */
 export function explainListError(error: unknown, mapping: Mapping, options: ListOptions): unknown {
   if (!(error instanceof ApiError) || (error.status.reason !== 'BadRequest' && error.status.reason !== 'NotFound')) return error;
   const name = `${mapping.group}/${mapping.version}, Resource=${mapping.resource}`;

@@ -2,7 +2,7 @@
 import { ApiError } from '../../client/api-error.ts';
 import type { Status } from '../../api/meta/object.ts';
 
-/** Printed as `error: message`, unless the message says so itself. */
+/** Printed as `error: message`, unless the message has that prefix already. */
 export class CommandError extends Error {
   readonly exitCode: number;
   constructor(message: string, exitCode = 1) {

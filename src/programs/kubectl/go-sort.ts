@@ -100,7 +100,7 @@ class GoSort<T> {
     return [median(a, b, c), swaps];
   }
 
-  /** Moves three things to places that look random. */
+  /** Swaps three elements to pseudo-random positions, to break patterns. */
   private scatter(low: number, length: number): void {
     let random = BigInt(length);
     const mask = 2 ** (32 - Math.clz32(length)) - 1;

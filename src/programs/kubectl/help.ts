@@ -1,4 +1,4 @@
-// `kubectl x --help`, in our own words where kubectl has many.
+// The output of `--help`. Long descriptions are our own, shorter ones.
 import { globalFlags, type Command } from './command.ts';
 import { rootGroups } from './command-groups.ts';
 import type { FlagSpec } from './flags.ts';

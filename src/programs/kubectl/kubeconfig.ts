@@ -17,7 +17,7 @@ type List = (typeof lists)[number];
 const innerOf = { clusters: 'cluster', users: 'user', contexts: 'context' } as const;
 
 export interface KubeconfigFile {
-  /** Where new entries go. */
+  /** The file that receives new entries. */
   readonly path: string;
   /** --kubeconfig named it. */
   readonly explicit: boolean;
@@ -52,7 +52,7 @@ export interface Target {
   readonly userAgent: string;
 }
 
-/** `editing`: a file that is not there yet is an empty one. */
+/** With `editing`, a missing file counts as empty. */
 export function readKubeconfig(host: Pick<Host, 'env' | 'disk'>, flags: ParsedFlags, editing = false): KubeconfigFile {
   const explicit = flags.changed('kubeconfig') && flags.string('kubeconfig') !== '';
   const fromEnv = (host.env['KUBECONFIG'] ?? '').split(':').filter((each) => each !== '');
@@ -197,7 +197,7 @@ const orders: Readonly<Record<List, readonly string[]>> = {
 /** Fields that are written even when empty. */
 const alwaysWritten = new Set(['server', 'cluster', 'user']);
 
-/** As Go writes it: entries by name, fields in the order of their structs, no empty ones but those that are always there. */
+/** The document as Go writes it: entries sorted by name, fields in struct order, and empty optional fields omitted. */
 export function canonical(document: Fields): Fields {
   const { apiVersion: _a, kind: _k, preferences, clusters: _c, users: _u, contexts: _x, 'current-context': current, ...rest } = document;
   const written = (list: List): unknown => {

@@ -27,9 +27,9 @@ export interface Terminal {
 export interface HostCapabilities {
   /** Lets the user edit a text. Returns the saved text, or undefined if the editor failed. */
   readonly edit?: (text: string, about: { readonly command: string; readonly what: string }) => Task<string | undefined>;
-  /** The terminal on which this runs; absent, or without input, where there is none. */
+  /** The user's terminal. Without one, it is absent or has no input. */
   readonly terminal?: Terminal;
-  /** `kubectl proxy` over real sockets, for ever; `listening` is told where. Throws a CommandError when it cannot listen. */
+  /** Serves `kubectl proxy` on real sockets for ever, and passes the address to `listening`. Throws CommandError if it cannot listen. */
   readonly serveProxy?: (target: Target, plan: ProxyPlan, listening: (where: string) => void) => Task<void>;
   /** Makes a folder and those above it, on a disk that knows folders. */
   readonly makeFolder?: (path: string) => void;
@@ -38,7 +38,7 @@ export interface HostCapabilities {
     path: string,
     nameOnly: boolean,
   ) => { readonly lines: readonly string[]; readonly problems: readonly string[]; readonly failed: boolean };
-  /** Runs the plugin that the words name: its exit status; undefined when there is none. */
+  /** Runs the plugin that the arguments name and returns its exit code; undefined if there is no such plugin. */
   readonly runPlugin?: (path: string, words: readonly string[]) => Task<number | undefined>;
   /** Runs a program (`diff -u -N` for '') on two folders with these files: its exit status; undefined when it does not start. */
   readonly compare?: (
@@ -232,7 +232,7 @@ export class Kubectl {
   }
 }
 
-/** client-go gives a refusal without a Status body its own words. */
+/** client-go has its own messages for an error response without a Status body. */
 function asClientGo(error: ApiError): ApiError {
   if (error.code === 404 && /^404 page not found$/.test(error.message)) {
     return new ApiError({ ...error.status, reason: 'NotFound', message: 'the server could not find the requested resource' });

@@ -49,7 +49,7 @@ export function* readFiles(k: Kubectl, options: FileOptions): Task<{ readonly in
     if (matches.length === 0) missing.push(new CommandError(`the path "${name}" does not exist`));
     else paths.set(name, matches);
   }
-  // Where a path is missing nothing is read at all.
+  // If any path is missing, read nothing.
   throwAll(missing);
   for (const name of options.filenames) {
     try {
@@ -77,7 +77,7 @@ export function* readFiles(k: Kubectl, options: FileOptions): Task<{ readonly in
 
 /** The objects of a kustomization's folder on this computer. */
 export function kustomizationOf(k: Kubectl, folder: string): Any[] {
-  // A path with a slash behind it asks whether the folder is there.
+  // A path with a trailing slash only tests whether the folder exists.
   const read = (path: string): string | undefined => {
     if (!path.endsWith('/')) return k.host.disk.readText(path);
     return k.host.disk.list(path.slice(0, -1)).length > 0 ? '' : undefined;
@@ -111,7 +111,7 @@ export function absolute(k: Kubectl, path: string): string {
   return `/${parts.join('/')}`;
 }
 
-/** The file or folder of that name; else what it matches as a pattern. */
+/** The file or folder with this name, or else the matches of the name as a glob. */
 function matchingPaths(k: Kubectl, name: string): { full: string; shown: string }[] {
   const { disk } = k.host;
   const full = absolute(k, name).replace(/(.)\/+$/, '$1');

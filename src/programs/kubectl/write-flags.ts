@@ -18,7 +18,7 @@ export function* verifySupport(k: Kubectl, value: Any, source: string): Task<voi
     k.openapiSeen.set(group, yield* k.call('GET', url, { query: { timeout: '32s' } }));
   } catch (error) {
     if (error instanceof ApiError) {
-      // A server without OpenAPI v3: the request itself will tell.
+      // The server has no OpenAPI v3: skip the check and let the request fail if it must.
       k.openapiSeen.set('', k.openapiSeen.get('') ?? {});
       return;
     }

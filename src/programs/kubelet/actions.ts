@@ -130,7 +130,7 @@ function computeInitActions(pod: Pod, runtime: PodRuntime, probes: ProbeVerdicts
   const toStart: number[] = [];
   const toKill: ContainerToKill[] = [];
   const inThisSandbox = (status: ContainerStatus): boolean => status.podSandboxId === runtime.sandboxes[0]?.id;
-  // Once a regular container was made in this sandbox, initialisation is over for good; only sidecars are still looked after.
+  // Once this sandbox has had a regular container, initialisation is over, and only sidecars are still restarted.
   const wasInitialized = pod.spec.containers.some((container) => {
     const status = latestContainer(runtime, container.name);
     return status !== undefined && inThisSandbox(status);

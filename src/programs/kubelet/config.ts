@@ -70,7 +70,7 @@ export function readConfig(
   bytesOf: (quantity: string) => number,
   milliOf: (quantity: string) => number,
 ): KubeletConfig {
-  // systemd's drop-in for kubeadm puts the words of this file on the command line.
+  // kubeadm's systemd drop-in adds the flags in this file to the command line.
   const environment = /^KUBELET_KUBEADM_ARGS="(.*)"$/m.exec(host.disk.readText(flagsFile) ?? '')?.[1] ?? '';
   const flags = parseFlags([...args, ...environment.split(' ').filter((word) => word !== '')]);
   const configFile = flags.get('config');

@@ -100,7 +100,7 @@ interface ProbeUrl {
   readonly scheme: string;
   readonly host: string;
   readonly port: number;
-  /** With its query. */
+  /** The path, including the query. */
   readonly path: string;
 }
 

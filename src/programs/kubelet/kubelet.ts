@@ -103,7 +103,7 @@ export class Kubelet {
   #podCidr = '';
   #hasNode = false;
   #onNode(node: Node): void {
-    // Mirror pods name their node as owner: they can be made from now on.
+    // A mirror pod needs its Node as owner, so mirror pods can be created from now on.
     if (!this.#hasNode) this.wakeAll();
     this.#hasNode = true;
     const podCidr = node.spec.podCIDR ?? '';

@@ -1,4 +1,4 @@
-// The kubelet's log, made of its trace events: `journalctl -u kubelet` shows it. Words as the real kubelet's.
+// Turns the kubelet's trace events into the log that `journalctl -u kubelet` shows, with upstream's messages.
 import { klog } from '../../client/klog.ts';
 import type { Host, Trace, TraceData } from '../../kernel/host.ts';
 import type { KubeletEvent } from './events.ts';

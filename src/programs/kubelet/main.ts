@@ -65,7 +65,7 @@ export const kubelet: Program = {
       yield* watchStaticPods(agent);
       return 0;
     }
-    // Connections that show the old certificate are given up, so that everything goes on with the new one.
+    // Connections with the old certificate are closed, so that all requests use the new one.
     host.tasks.spawn('static pods', watchStaticPods(agent));
     host.output.error(`E ${yield* certificate.keep(client, () => client.close())}\n`);
     return 1;

@@ -90,7 +90,7 @@ export class NodeHeartbeat {
           continue;
         }
       }
-      // fastStatusUpdateOnce: right after the start the first Ready is not made to wait for the next round.
+      // fastStatusUpdateOnce: after a start, report the first Ready without waiting for the next period.
       if (this.#wasReady !== true && this.#host.clock.nowMs() < quickUntilMs) {
         yield* this.#host.clock.sleep(500);
         continue;

@@ -89,7 +89,7 @@ export class PodContainers {
     yield* this.#starter.runPostStart(pod, container, id);
   }
 
-  /** Ends all that runs so that the pod can begin anew. */
+  /** Stops everything that runs, so that the pod can start over. */
   *#clear(): Task<void> {
     const running = this.#runtime.containers.filter((each) => each.state === 'CONTAINER_RUNNING');
     for (const status of running)

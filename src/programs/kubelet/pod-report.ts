@@ -53,7 +53,7 @@ export class PodReport {
     this.#status = status;
   }
 
-  /** Works the status out anew if anything it depends on has changed; a difference goes to the API server. */
+  /** Recomputes the status if its inputs have changed, and sends any difference to the API server. */
   publish(): void {
     const { pod, uid, probes, resources, isTerminated } = this.#subject;
     const seen = this.#kubelet.runtime.pod(uid);
@@ -135,7 +135,7 @@ export class PodReport {
     if (this.#waiting.delete(container.name)) this.#version++;
   }
 
-  /** Shows how far a resize has come; undefined: none is going on. */
+  /** Sets the resize condition; undefined removes it. */
   noteResize(condition: PodResources['condition']): void {
     const { resources } = this.#subject;
     if (sameJson(resources.condition, condition)) return;

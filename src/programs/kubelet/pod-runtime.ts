@@ -45,7 +45,7 @@ export function sortSandboxes(sandboxes: readonly PodSandboxStatus[]): readonly 
     : [...sandboxes].sort((a, b) => b.metadata.attempt - a.metadata.attempt || b.createdAtMs - a.createdAtMs);
 }
 
-/** Newest first. A machine's clock may go back, attempts do not. */
+/** Sorts newest first, by attempt, because a machine's clock may go back. */
 export function sortContainers(containers: readonly ContainerStatus[]): readonly ContainerStatus[] {
   return containers.length < 2
     ? containers

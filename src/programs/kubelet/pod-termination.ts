@@ -1,4 +1,4 @@
-// How the containers of one pod are ended: preStop hook, SIGTERM, the grace period, SIGKILL; sidecars after the containers they serve.
+// Terminates a pod's containers: preStop hook, SIGTERM, the grace period, SIGKILL. Sidecars stop last.
 import type { Container, Pod } from '../../api/generated/core-v1.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { ContainerToKill } from './actions.ts';
@@ -13,7 +13,7 @@ import { containerNamed, isSidecar, podKey } from './types.ts';
 const minSeconds = 2;
 
 export class PodTermination {
-  /** How long the pod was given; undefined until its end is wanted. */
+  /** The grace period; undefined until termination is requested. */
   graceSeconds: number | undefined;
   readonly #kubelet: Kubelet;
   readonly #target: { readonly uid: string; readonly pod: Pod };

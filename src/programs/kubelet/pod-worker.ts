@@ -36,7 +36,7 @@ export class PodWorker implements PodOwner, ReportedPod {
   /** The pod object is gone from its source. */
   #isGone = false;
   #isRejected = false;
-  /** When to look again although nothing happened. */
+  /** The time of the next sync if no event comes first. */
   #nextMs = Infinity;
   #isRemountDue = false;
 

@@ -53,7 +53,7 @@ export class PodProbes {
     }
   }
 
-  /** `readiness` goes on until the pod is gone; the others end when it is being ended. */
+  /** Stops probes of these kinds. A terminating pod keeps only its readiness probes. */
   stop(kinds: readonly ProbeKind[] = ['startup', 'liveness', 'readiness']): void {
     for (const [key, { handle }] of this.#tasks) {
       if (!kinds.some((kind) => key.endsWith(`/${kind}`))) continue;
@@ -189,7 +189,7 @@ export class PodProbes {
     return status?.state === 'CONTAINER_RUNNING' ? status.id : undefined;
   }
 
-  /** After the kubelet started anew: containers that were ready before stay so until a probe says otherwise. */
+  /** After a kubelet restart, containers that were ready stay ready until a probe fails. */
   remember(id: string, wasReady: boolean, wasStarted: boolean): void {
     if (!this.#ready.has(id) && wasReady) this.#ready.set(id, true);
     if (wasStarted) this.#started.add(id);

@@ -13,7 +13,7 @@ import type { VolumeSource } from './types.ts';
 /** A volume cannot be set up now. The message becomes a FailedMount event. */
 export class MountError extends Error {}
 
-/** By path in the volume; without a mode of its own a file has the volume's. */
+/** Files by their path in the volume. A file without a mode gets the volume's default mode. */
 type CollectedFiles = Map<string, { readonly text: string; readonly mode: number | undefined; readonly uid?: number }>;
 
 /** The uid that all containers declare, if they agree. Token files then belong to it (util.FsUserFrom). */
@@ -94,7 +94,7 @@ export class ProjectedFiles {
     return resourceField(pod, first, item.resourceFieldRef, this.#kubelet.allocatable());
   }
 
-  /** A token bound to this pod, asked for again when a fifth of its life is left. */
+  /** A token bound to this pod. It is renewed after 80 % of its lifetime. */
   *#token(pod: Pod, source: NonNullable<VolumeSource['serviceAccountToken']>): Task<string> {
     const { client } = this.#kubelet;
     if (client === undefined) throw new MountError('failed to fetch token: cannot use TokenManager when kubelet is in standalone mode');

@@ -8,7 +8,7 @@ import { sameJson } from '../../api/meta/equality.ts';
 
 type Resources = NonNullable<Container['resources']>;
 
-/** `restart`: its resizePolicy says that a change of this resource needs one. */
+/** `restart`: the container's resizePolicy requires a restart for this change. */
 export interface ContainerResize {
   readonly container: Container;
   readonly restart: boolean;

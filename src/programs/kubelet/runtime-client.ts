@@ -36,7 +36,7 @@ export class RuntimeClient {
     this.#http = new HttpClient(host, criSocket, { family: 'runtime' });
   }
 
-  /** Throws RuntimeFailure; a runtime that is not there is code Unavailable. */
+  /** Throws RuntimeFailure, with the code Unavailable if the runtime is unreachable. */
   *call<Method extends keyof CriMethods>(method: Method, request: CriMethods[Method][0], note?: string): Task<CriMethods[Method][1]> {
     try {
       const response = yield* this.#http.call(

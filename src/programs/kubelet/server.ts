@@ -200,7 +200,7 @@ export function selectLines(records: readonly LogRecord[], options: LogOptions):
   return [lines.join('').slice(0, options.limitBytes)];
 }
 
-/** As the line stands in the runtime's log file. */
+/** A line in the format of the runtime's log file. */
 const formatCriLine = (record: LogRecord): string =>
   `${formatNanoTime(record.timeMs)} ${record.stream} ${record.partial === true ? 'P' : 'F'} ${record.text}\n`;
 

@@ -1,5 +1,4 @@
-// Carries pod statuses to the API server: one pod after the other, each as a GET and a strategic merge patch of what differs; deletes pods
-// that have ended.
+// Sends pod statuses to the API server, one pod at a time: a GET, then a patch of the differences. Deletes pods that have terminated.
 import type { Pod, PodStatus } from '../../api/generated/core-v1.ts';
 import { refs, strategicPatch } from '../../client/resources.ts';
 import type { Mailbox, PrivilegedHost } from '../../kernel/host.ts';
@@ -56,7 +55,7 @@ export class StatusManager {
     return this.#entries.get(uid)?.status;
   }
 
-  /** `status` was worked out anew and differs from before. */
+  /** Queues a changed status. */
   set(pod: Pod, uid: string, apiUid: string | undefined, status: PodStatus): void {
     let entry = this.#entries.get(uid);
     if (entry === undefined) {
@@ -146,7 +145,7 @@ export class StatusManager {
     }
   }
 
-  /** As the real one, which goes over everything unsent every 10 s. */
+  /** Like upstream, retries an unsent status after 10 s. */
   #retryLater(uid: string, entry: Entry): void {
     if (entry.isQueued) return;
     entry.isQueued = true;

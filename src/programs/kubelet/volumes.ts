@@ -260,7 +260,7 @@ export class PodVolumes {
   }
 }
 
-/** The image that a volume is made of. */
+/** The image source of a volume, if it has one. */
 export function imageOf(pod: Pod, volume: string): Volume['image'] {
   return pod.spec.volumes?.find(({ name }) => name === volume)?.image;
 }

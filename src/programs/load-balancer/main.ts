@@ -9,8 +9,7 @@ import { HttpClient } from '../../wire/http-client.ts';
 import type { LoadBalancerEvent } from './events.ts';
 
 const checkIntervalMs = 2000;
-// As `option srvtcpka`: a server that went and came back between two checks has forgotten its connections, and a watch that only listens
-// would never learn of it.
+// haproxy's `option srvtcpka`. Without it, a watch would never notice that its server restarted between two health checks.
 const serverKeepAlive = { idleMs: 30_000, timeoutMs: 15_000 };
 const fall = 3;
 const rise = 2;

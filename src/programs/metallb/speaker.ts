@@ -1,5 +1,4 @@
-// MetalLB's speaker, one on every node: of those that are up, one answers ARP for each service's address, so that its packets come to that
-// node.
+// MetalLB's speaker runs on every node. For each Service address, one ready node answers ARP and so receives its packets.
 import type { Service, Node } from '../../api/generated/core-v1.ts';
 import type { EndpointSlice } from '../../api/generated/discovery-v1.ts';
 import { isConditionTrue } from '../../api/meta/conditions.ts';
@@ -20,7 +19,7 @@ interface Advertisement extends ApiObject {
   readonly spec?: { readonly ipAddressPools?: readonly string[] };
 }
 
-/** Every speaker comes to the same result by itself: the lowest of hashes of node and address. */
+/** Chooses the node with the lowest hash of node and address, so that all speakers agree without communicating. */
 function electNode(nodes: readonly string[], address: string): string | undefined {
   const hash = (text: string): number =>
     [...text].reduce((sum, letter) => Math.imul(sum ^ letter.charCodeAt(0), 0x01000193) >>> 0, 0x811c9dc5);

@@ -15,7 +15,7 @@ export interface MetricsServerFlags {
   readonly tlsKeyFile: string;
 }
 
-/** Throws an Error in the program's own words. */
+/** Throws an Error with the program's messages. */
 export function readFlags(args: readonly string[]): MetricsServerFlags {
   const flags = parseFlags(args, ['kubelet-insecure-tls', 'kubelet-use-node-status-port', 'deprecated-kubelet-completely-insecure']);
   const resolutionMs = flags.durationMs('metric-resolution', 60_000);

@@ -158,7 +158,7 @@ class Server {
     return answer(request, asked, listed, this.store, this.host.clock.wallMs());
   }
 
-  /** Alive while it makes its rounds; ready once it has figures to serve. */
+  /** Live while it scrapes on time; ready once it has metrics. */
   private health(path: string): HttpResponse | undefined {
     const which = /^\/(healthz|livez|readyz)(?:\/|$)/.exec(path)?.[1];
     if (which === undefined) return undefined;

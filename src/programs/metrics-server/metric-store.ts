@@ -66,7 +66,7 @@ export class MetricStore {
     return found;
   }
 
-  /** A container that began since the last look is measured from its start. */
+  /** A container that started since the last scrape is measured from its start. */
   private atStart(point: Point): Point | undefined {
     const age = point.atMs - point.startedMs;
     return point.startedMs > 0 && age >= freshMs && age < this.resolutionMs
@@ -74,7 +74,7 @@ export class MetricStore {
       : undefined;
   }
 
-  /** The point to measure from: none when it began anew in between. */
+  /** The point to measure from; undefined if the container restarted in between. */
   private earlier(point: Point, last: Point | undefined, before: Point | undefined): Point | undefined {
     if (last === undefined || point.startedMs >= last.atMs) return undefined;
     if (point.atMs > last.atMs) return last;
@@ -83,7 +83,7 @@ export class MetricStore {
 }
 
 function usageOf(last: Point | undefined, before: Point | undefined): Usage | undefined {
-  // A counter that went back tells nothing.
+  // A counter that decreased gives no rate.
   if (last === undefined || before === undefined || last.atMs <= before.atMs || last.cpuSeconds < before.cpuSeconds) return undefined;
   const windowMs = last.atMs - before.atMs;
   return {

@@ -1,6 +1,6 @@
 // Parses a kubelet's /metrics/resource (Prometheus text format).
 
-/** One look at a counter and a gauge. */
+/** One sample of the CPU counter and the memory gauge. */
 export interface Point {
   /** Since 1970. */
   readonly atMs: number;

@@ -6,14 +6,14 @@ export interface SampleApiserverFlags {
   readonly etcdServers: readonly string[];
   /** '' for none. */
   readonly etcdCaFile: string;
-  /** '' makes a certificate of its own. */
+  /** With '', the server generates a certificate. */
   readonly tlsCertFile: string;
   readonly tlsKeyFile: string;
   readonly compactionIntervalMs: number;
   readonly disabledPlugins: readonly string[];
 }
 
-/** Throws an Error in the program's own words. */
+/** Throws an Error with the program's messages. */
 export function readFlags(args: readonly string[]): SampleApiserverFlags {
   const flags = parseFlags(args);
   const etcdServers = flags.list('etcd-servers');

@@ -233,7 +233,7 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
   ],
 ]);
 
-/** False when Ctrl-C came first; the job goes on. */
+/** Returns false if Ctrl-C interrupts the wait. The job keeps running. */
 function* waitOrInterrupt(shell: Shell, job: Job): Task<boolean> {
   const stop = shell.host.tasks.latch();
   const link = { kill: () => stop.set() };

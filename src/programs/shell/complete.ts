@@ -42,7 +42,7 @@ export interface ResourceNames {
   readonly namespaced: boolean;
   readonly kind: string;
 }
-/** The cluster as kubectl would be told of it. */
+/** The cluster's names that kubectl can complete. */
 export interface ClusterNames {
   readonly resources: readonly ResourceNames[];
   /** The object names of one resource in one namespace ('' if cluster-scoped). */

@@ -1,4 +1,4 @@
-// Words and flags that Tab offers behind the small programs of a machine. kubectl's tree is made from its commands.
+// The subcommands and flags that Tab offers for a machine's tools. kubectl builds its own tree.
 import type { CompletionFlag, CompletionTree, CompletionWord } from './complete.ts';
 
 const words = (takes: CompletionWord['takes'], about: Readonly<Record<string, string>>): readonly CompletionWord[] =>

@@ -32,7 +32,7 @@ function compareVersions(a: SemverValue, b: SemverValue): number {
   return Math.sign(a.pre.length - b.pre.length);
 }
 
-/** Numbers come before words. */
+/** Numeric identifiers sort before alphabetic ones. */
 function comparePart(a: string, b: string): number {
   const numeric = [a, b].map((each) => /^\d+$/.test(each));
   if (numeric[0] && numeric[1]) return ascending(BigInt(a), BigInt(b));

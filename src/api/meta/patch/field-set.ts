@@ -122,7 +122,7 @@ export function printFields(set: FieldSet): JsonObject {
   return result;
 }
 
-/** `.spec.containers[name="nginx"].image`, as conflicts are told. */
+/** A path as conflict messages print it: `.spec.containers[name="nginx"].image`. */
 export function pathText(path: readonly string[]): string {
   let text = '';
   for (const element of path) {

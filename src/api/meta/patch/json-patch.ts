@@ -1,4 +1,4 @@
-// JSON patch (RFC 6902), refusing in the words of the API server's library (evanphx/json-patch).
+// JSON patch (RFC 6902), with the error messages of the API server's library (evanphx/json-patch).
 import { applyPatch, type Operation } from 'rfc6902';
 import type { Json } from '../object.ts';
 
@@ -51,7 +51,7 @@ export function applyJsonPatch(target: Json, patch: Json): JsonPatchResult {
   return { value: copy };
 }
 
-/** As the API server limits it, so that copies of copies do not fill its memory. */
+/** The API server's limit, which keeps copies of copies from filling its memory. */
 const maxCopiedBytes = 3 * 1024 * 1024;
 
 /** Negative list indexes count from the end. A non-numeric index is invalid. */

@@ -55,7 +55,7 @@ function mergeObject(target: JsonObject, patch: JsonObject, schema: PatchSchema 
         lost = delete result[key];
         continue;
       }
-      // A map that its type says to replace is taken as it comes.
+      // A map with the strategy `replace` is not merged.
       if (isObject(before) && inner?.patchStrategy.includes('replace') === true) set(result, key, without(value, patchDirective));
       else set(result, key, mergeObject(isObject(before) ? before : {}, value, inner));
     } else if (isList(value)) {
@@ -115,8 +115,8 @@ function mergeList(
 }
 
 /**
- * Items named in `order` stand in that order. Those that only the server has are merged in: one comes before the next named item only when
- * it stood before it on the server (so a new item, which the server does not know, comes first).
+ * Sorts the items by `order`, and merges in those that only the server has. Such an item precedes a named one only if it did so on the
+ * server; so a new item comes first.
  */
 function ordered(list: readonly Json[], order: readonly Json[], server: readonly Json[], key: string | undefined): readonly Json[] {
   const idOf = (item: Json): Json => {

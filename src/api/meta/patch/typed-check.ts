@@ -11,12 +11,12 @@ export function typedProblems(object: JsonObject, schema: PatchSchema): readonly
   return problemsOf(rest as JsonObject, schema);
 }
 
-/** Several problems, as they are said in one error. */
+/** Joins the problems into one error message. */
 export function typedProblemText(problems: readonly string[]): string {
   return problems.length === 1 ? (problems[0] as string) : ['errors:', ...problems.map((each) => `  ${each}`)].join('\n');
 }
 
-const below = (path: string, problems: readonly string[]): readonly string[] =>
+const withPathPrefix = (path: string, problems: readonly string[]): readonly string[] =>
   problems.map((each) => (/^[.[]/.test(each) ? `${path}${each}` : `${path}: ${each}`));
 
 function problemsOf(value: Json, schema: PatchSchema | undefined): readonly string[] {
@@ -42,7 +42,7 @@ function mapProblems(value: JsonObject, schema: PatchSchema): readonly string[] 
   for (const [name, each] of Object.entries(value)) {
     const field = schema.field(name);
     if (field === undefined && schema.isClosed === true) return [...problems, `.${name}: field not declared in schema`];
-    problems.push(...below(`.${name}`, problemsOf(each, field)));
+    problems.push(...withPathPrefix(`.${name}`, problemsOf(each, field)));
   }
   return problems;
 }
@@ -51,7 +51,7 @@ function listProblems(items: readonly Json[], schema: PatchSchema): readonly str
   const problems: string[] = [];
   const seen = new Set<string>();
   items.forEach((item, index) => {
-    const place = placeOf(item, index, schema);
+    const place = itemPathOf(item, index, schema);
     if ('problem' in place) {
       problems.push(`element ${index}: ${place.problem}`);
       return;
@@ -60,14 +60,14 @@ function listProblems(items: readonly Json[], schema: PatchSchema): readonly str
       if (seen.has(place.path)) problems.push(`duplicate entries for key ${place.path}`);
       seen.add(place.path);
     }
-    problems.push(...below(place.path, problemsOf(item, schema.item())));
+    problems.push(...withPathPrefix(place.path, problemsOf(item, schema.item())));
   });
   return problems;
 }
 
-type Place = { readonly path: string; readonly isKey: boolean } | { readonly problem: string };
+type ItemPath = { readonly path: string; readonly isKey: boolean } | { readonly problem: string };
 
-function placeOf(item: Json, index: number, schema: PatchSchema): Place {
+function itemPathOf(item: Json, index: number, schema: PatchSchema): ItemPath {
   const keys = schema.listMapKeys ?? [];
   if (schema.listType === 'set') {
     if (item === null) return { problem: "associative list without keys has an element that's an explicit null" };
@@ -78,12 +78,12 @@ function placeOf(item: Json, index: number, schema: PatchSchema): Place {
   if (schema.listType !== 'map' || keys.length === 0) return { path: `[${index}]`, isKey: false };
   if (item === null) return { problem: 'associative list with keys may not have a null element' };
   if (!isObject(item)) return { problem: 'associative list with keys may not have non-map elements' };
-  const words: string[] = [];
+  const keyValues: string[] = [];
   for (const key of [...keys].sort()) {
     const value = get(item, key) ?? schema.keyDefaults?.[key];
-    if (value !== undefined && value !== null) words.push(`${key}=${JSON.stringify(value)}`);
+    if (value !== undefined && value !== null) keyValues.push(`${key}=${JSON.stringify(value)}`);
   }
-  if (words.length === 0) {
+  if (keyValues.length === 0) {
     const keyList = keys.map((each) => JSON.stringify(each)).join(' ');
     return {
       problem:
@@ -91,7 +91,7 @@ function placeOf(item: Json, index: number, schema: PatchSchema): Place {
         `[${keyList}] (and doesn't have default values for any key fields)`,
     };
   }
-  return { path: `[${words.join(',')}]`, isKey: true };
+  return { path: `[${keyValues.join(',')}]`, isKey: true };
 }
 
 // ---------------------------------------------------------------- values as Go prints them

@@ -59,7 +59,7 @@ function collect(value: Json, schema: PatchSchema | undefined, into: FieldSet): 
   }
 }
 
-/** `live` with everything that `applied` says. */
+/** Merges `applied` into `live`. */
 export function mergeTyped(live: Json | undefined, applied: Json, schema: PatchSchema | undefined): Json {
   if (live === undefined || live === null) return applied;
   const shape = shapeOf(applied, schema);
@@ -73,7 +73,7 @@ export function mergeTyped(live: Json | undefined, applied: Json, schema: PatchS
   return applied;
 }
 
-/** Applied items stand in their order; items that only live has keep their place between them. */
+/** Applied items keep their order. Items that only `live` has keep their place between them. */
 function mergeLists(live: readonly Json[], applied: readonly Json[], schema: PatchSchema | undefined): readonly Json[] {
   const theirs = new Map(applied.map((item) => [itemElement(item, schema), item]));
   const mine = new Map(live.map((item) => [itemElement(item, schema), item]));
@@ -144,7 +144,7 @@ export function removedFields(before: Json | undefined, after: Json, schema: Pat
   return before === undefined ? new FieldSet() : everyField(before, schema).difference(everyField(after, schema));
 }
 
-/** As fieldsOf, with maps and lists themselves. */
+/** Like fieldsOf, but also includes the maps and lists themselves. */
 function everyField(value: Json, schema: PatchSchema | undefined): FieldSet {
   const fields = new FieldSet();
   const walk = (each: Json, valueSchema: PatchSchema | undefined, into: FieldSet): void => {
@@ -159,7 +159,7 @@ function everyField(value: Json, schema: PatchSchema | undefined): FieldSet {
   return fields;
 }
 
-/** `value` without the given fields; maps and lists that become empty by it go too. */
+/** `value` without the given fields. Maps and lists that become empty are removed too. */
 export function removeFields(value: Json, schema: PatchSchema | undefined, fields: FieldSet): Json | undefined {
   if (fields.isEmpty) return value;
   const shape = shapeOf(value, schema);

@@ -1,4 +1,4 @@
-// All keys in order: a list of sorted leaves. Finding is two binary searches; a range is a walk. Leaves split when full and go when empty.
+// A sorted index of keys: a list of sorted leaves. A lookup is two binary searches. Full leaves split, and empty ones are removed.
 
 const leafSize = 256;
 

@@ -195,7 +195,7 @@ export class MvccStore {
     if (this.inUseBytes > this.fileBytes) this.fileBytes = this.inUseBytes;
   }
 
-  /** The file is written anew without holes. */
+  /** Rewrites the backend file without its free pages. */
   defragment(): void {
     this.fileBytes = this.inUseBytes;
   }

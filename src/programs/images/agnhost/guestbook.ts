@@ -1,5 +1,4 @@
-// `agnhost guestbook`: a store of keys with replicas that register at their primary, and a front that speaks to both by their Services'
-// names.
+// `agnhost guestbook`: a key-value store whose replicas register with their primary, and a frontend that reaches both through Services.
 import type { Host } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
 import type { HttpRequest, HttpResponse } from '../../../wire/http.ts';

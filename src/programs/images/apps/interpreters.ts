@@ -7,7 +7,7 @@ import { imageProgram } from '../image-content.ts';
 import { imageVariable, readImageFacts } from '../image-facts.ts';
 import { standIn } from '../stand-in.ts';
 
-/** How each says its version. */
+/** Each interpreter's output for --version. */
 const versions: Readonly<Record<string, (version: string) => string>> = {
   node: (version) => `v${version}`,
   npm: () => '11.6.2',

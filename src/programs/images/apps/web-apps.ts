@@ -1,4 +1,4 @@
-// WordPress and the guestbook: pages that need their database, and say so when it is away.
+// WordPress and the guestbook: pages that need a database and show an error without it.
 import type { Host, Program } from '../../../kernel/host.ts';
 import { NetworkError } from '../../../kernel/network/network-error.ts';
 import type { Task } from '../../../kernel/task.ts';

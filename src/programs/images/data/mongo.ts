@@ -1,4 +1,4 @@
-// mongod and its shell, as far as probes and first steps go: ping, version, inserting documents and finding them.
+// mongod and its shell, enough for probes and tutorials: ping, version, insert and find.
 import { formatMicroTime } from '../../../api/meta/time.ts';
 import type { Host, Program } from '../../../kernel/host.ts';
 import { NetworkError } from '../../../kernel/network/network-error.ts';
@@ -82,7 +82,7 @@ function evaluate(script: string, collections: Collections, version: string): { 
   }
 }
 
-/** Keys may stand without quotes, and texts in single ones. */
+/** Accepts unquoted keys and single-quoted strings. */
 function readDocuments(text: string): readonly Document[] | undefined {
   if (text.trim() === '') return [];
   try {

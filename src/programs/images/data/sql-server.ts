@@ -13,7 +13,7 @@ export interface Login {
 export type SqlQuestion = { readonly login: Login } | { readonly sql: string };
 export interface SqlAnswer {
   readonly results: readonly SqlResult[];
-  /** In the server's own words. */
+  /** The server's error message. */
   readonly error?: string;
   readonly tables?: readonly string[];
   readonly version?: string;

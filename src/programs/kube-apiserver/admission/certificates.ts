@@ -16,7 +16,7 @@ const handles =
     request.resource === 'certificatesigningrequests' &&
     request.subresource === subresource;
 
-/** By the signer's full name, or by `domain/*`. */
+/** Checks the permission for the signer's full name or for `domain/*`. */
 function isAllowedForSigner(authorizer: Authorizer, user: User, verb: 'approve' | 'sign' | 'attest', signerName: string): boolean {
   const ask = (name: string): boolean =>
     authorizer.authorize({ user, verb, isResource: true, group, resource: 'signers', subresource: '', namespace: '', name, path: '' })

@@ -135,7 +135,7 @@ export class AdmissionChain implements Admission {
   }
 
   private contextFor({ warnings, annotations }: RequestNotes): AdmissionContext {
-    // Field by field: three of them are made for each write, and a spread would take as long as the plugins do.
+    // Copy field by field: each write creates three contexts, and a spread would cost as much as the plugins.
     const { host, config, watchCaches, storage, authorizer, resources, webhooks } = this.shared;
     return {
       host,

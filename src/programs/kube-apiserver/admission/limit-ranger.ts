@@ -13,7 +13,7 @@ export const limitRanger: AdmissionPlugin = {
   name: 'LimitRanger',
   handles: ({ operation, group, resource, subresource }) => {
     if (group !== '' || (operation !== 'CREATE' && operation !== 'UPDATE')) return false;
-    // Containers are fixed once the pod is there, but for a resize.
+    // After creation, only a resize changes a pod's resources.
     if (resource === 'pods') return operation === 'CREATE' ? subresource === '' : subresource === 'resize';
     return resource === 'persistentvolumeclaims' && subresource === '';
   },

@@ -19,7 +19,7 @@ export const namespaceLifecycle: AdmissionPlugin = {
     if (request.group === 'authorization.k8s.io') return;
     const { namespace } = request;
     let found = watchCaches.get('namespaces', '', namespace);
-    // The local copy may be behind a namespace that was made a moment ago.
+    // The cache may not yet have a namespace that was just created.
     if (found === undefined) found = yield* storage.get(keyFor('namespaces', '', namespace));
     if (found === undefined) throw notFound({ group: '', resource: 'namespaces' }, namespace);
     if (found.metadata.deletionTimestamp !== undefined) throw namespaceTerminating(request, nameForErrors(request), namespace);

@@ -78,7 +78,7 @@ export interface Mutation {
 
 export interface AdmissionPlugin {
   readonly name: string;
-  /** Whether it looks at this request at all; cheap. */
+  /** Whether the plugin applies to this request. Must be cheap. */
   handles(request: AdmissionRequest): boolean;
   /** Whether the plugin has no configuration and can be skipped. Must be cheap. */
   isIdle?(context: AdmissionContext): boolean;

@@ -1,4 +1,4 @@
-// The Pod Security Standards: each check of `baseline` and `restricted` as k8s.io/pod-security-admission/policy has it, with its words.
+// The Pod Security Standards: the checks of `baseline` and `restricted`, with the messages of k8s.io/pod-security-admission/policy.
 import { type Fields, fieldsOf } from './plugin.ts';
 
 export type Level = 'privileged' | 'baseline' | 'restricted';
@@ -22,7 +22,7 @@ interface Container extends Fields {
   readonly name: string;
 }
 
-/** A pod as the checks look at it. */
+/** The parts of a pod that the checks read. */
 interface Subject {
   readonly annotations: Readonly<Record<string, string>>;
   readonly spec: Fields;

@@ -62,7 +62,7 @@ export class RemoteServices {
     });
   }
 
-  /** Waits until an APIService comes, changes or goes. */
+  /** Waits until an APIService is created, changed or deleted. */
   *change(): Task<void> {
     this.waiting = true;
     yield* this.changes.take();

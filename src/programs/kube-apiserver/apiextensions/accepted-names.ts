@@ -46,7 +46,7 @@ export function decideNames(definition: CustomResourceDefinition, others: readon
     ...(wanted.categories === undefined || wanted.categories.length === 0 ? {} : { categories: wanted.categories }),
   };
   if (condition.status === 'Unknown') {
-    // A name that is no longer asked for is given up.
+    // Names that the spec no longer lists are released.
     accepted = {
       plural: wanted.plural,
       singular,

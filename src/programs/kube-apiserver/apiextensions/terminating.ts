@@ -1,4 +1,4 @@
-// The marks of a definition that is being deleted: the time, the finalizer that waits for its objects, and the condition that says so.
+// Marks a CustomResourceDefinition as being deleted: timestamp, cleanup finalizer and Terminating condition.
 import { cleanupFinalizer } from '../../../api/apiextensions/finalizer.ts';
 import { setCondition, type Condition } from '../../../api/meta/conditions.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';

@@ -1,4 +1,4 @@
-// The audit log: a line of JSON for each stage of a request that the policy asks for, as --audit-log-path names the file.
+// The audit log: writes one line of JSON to --audit-log-path for each request stage that the policy selects.
 import { definedFields, omitEmpty } from '../../../api/meta/defined-fields.ts';
 import { formatMicroTime } from '../../../api/meta/time.ts';
 import type { Host } from '../../../kernel/host.ts';
@@ -81,7 +81,7 @@ export class AuditLog {
       this.host.output.write(`${line}\n`);
       return;
     }
-    // As a rotated log: the oldest half goes.
+    // Imitate log rotation by dropping the older half.
     if (this.lines >= maxLines) {
       const kept = this.host.disk.readLog(this.path).slice(maxLines / 2);
       this.host.disk.rewriteLog(this.path, 0, kept);

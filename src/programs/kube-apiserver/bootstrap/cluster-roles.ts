@@ -259,7 +259,7 @@ const controllerManagerRules = [
   recordEvents,
   may('create', coordination, 'leases'),
   mayNamed(['get', 'update'], coordination, 'leases', 'kube-controller-manager'),
-  // It makes the accounts that its controllers act as.
+  // It creates the service accounts of its controllers.
   may('create', core, 'secrets', 'serviceaccounts'),
   may('delete', core, 'secrets'),
   may('get', core, 'configmaps', 'namespaces', 'secrets', 'serviceaccounts'),

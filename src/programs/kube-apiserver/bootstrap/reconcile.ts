@@ -22,7 +22,7 @@ export function reconciled(existing: BootstrapObject, wanted: BootstrapObject): 
   return { ...existing, ...content, metadata: { ...existing.metadata, labels, annotations } };
 }
 
-/** A binding's role cannot be changed: it has to be made anew. */
+/** A binding's role is immutable, so a binding with another role must be recreated. */
 export const mustBeReplaced = (existing: BootstrapObject, wanted: BootstrapObject): boolean =>
   wanted['roleRef'] !== undefined &&
   existing.metadata.annotations?.[autoUpdate] !== 'false' &&

@@ -7,7 +7,7 @@ export const apps = 'apps';
 export const autoscaling = 'autoscaling';
 export const batch = 'batch';
 export const policy = 'policy';
-/** Where Deployments, Ingresses and the like were before they had groups of their own. */
+/** The former group of Deployments, Ingresses and others. */
 export const extensions = 'extensions';
 export const authentication = 'authentication.k8s.io';
 export const authorization = 'authorization.k8s.io';

@@ -39,7 +39,7 @@ function subresource(resource: ServedResource, name: string): Subresource {
   return known.kind === '' ? { ...known, kind: resource.declaration.kind } : known;
 }
 
-/** Where the real server stores objects of a kind in another group version than it serves them in. */
+/** The kinds that upstream stores in another group version than the one it serves. */
 const storedElsewhere: Readonly<Record<string, string>> = {
   'customresourcedefinitions.apiextensions.k8s.io': 'apiextensions.k8s.io/v1beta1',
   'events.events.k8s.io': '/v1',

@@ -35,7 +35,7 @@ export class OpenApi {
   private readonly documents = new Map<string, Document>();
   private readonly marks = new WeakMap<KindDeclaration, string>();
   private generation = -1;
-  /** By path, `apis/apps/v1`; made anew when kinds come or go. */
+  /** By path, such as `apis/apps/v1`. Rebuilt when the served kinds change. */
   private groups = new Map<string, GroupVersion>();
 
   constructor(

@@ -38,7 +38,7 @@ export function decodeBody(request: ApiRequest, resource: ServedResource): Store
   );
 }
 
-/** As `transformDecodeError` of the real server's handlers says it. */
+/** The message of upstream's `transformDecodeError`. */
 function unreadable({ start, problem, apiVersion, kind }: UnreadableBody, expected: string): string {
   if (kind !== '')
     return `${kind} in version "${apiVersion.slice(apiVersion.indexOf('/') + 1)}" cannot be handled as a ${expected}: ${problem}`;

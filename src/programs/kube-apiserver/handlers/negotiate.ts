@@ -21,7 +21,7 @@ const plain: ResponseFormat = { kind: 'plain', yaml: false, aggregated: false };
 const memo = new Map<string, ResponseFormat | undefined>();
 const accepted = 'application/json, application/yaml, application/vnd.kubernetes.protobuf';
 
-/** Throws 406 when nothing that was asked for can be made (protobuf alone, for instance). */
+/** Chooses the response format. Throws 406 if no accepted one is supported, e.g. only protobuf. */
 export function negotiate(accept: string | undefined): ResponseFormat {
   if (accept === undefined || accept === '' || accept === 'application/json') return plain;
   if (!memo.has(accept)) memo.set(accept, parseAccept(accept));
@@ -78,7 +78,7 @@ export const noSuchPage: HttpResponse = {
   body: '404 page not found\n',
 };
 
-/** A Table, or metadata alone, in the version that was asked for: its own, and that of the objects in it. */
+/** Sets the requested meta.k8s.io version on a Table or partial metadata, and on the objects inside it. */
 export function inMetaVersion<T>(form: ResponseFormat, body: T): T {
   if (form.metaVersion === undefined || !isMeta(body)) return body;
   const apiVersion = `meta.k8s.io/${form.metaVersion}`;
@@ -153,7 +153,7 @@ export const metadataOf = (object: StoredObject): StoredObject => ({
   metadata: object.metadata,
 });
 
-/** One object in the form asked for. */
+/** One object in the requested format. */
 export function shape(
   resource: ServedResource,
   object: StoredObject,

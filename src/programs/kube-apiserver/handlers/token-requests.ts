@@ -123,7 +123,7 @@ export class TokenRequests {
     if (plural === undefined) throw badRequest(`cannot bind token to object of type ${String(ref['apiVersion'] ?? '')}, Kind=${kind}`);
     const prefix = plural === 'nodes' ? 'minions' : plural;
     const namespace = plural === 'nodes' ? '' : target.namespace;
-    // The local copy may be behind an object that was made a moment ago.
+    // The cache may not yet have an object that was just created.
     const found = this.watchCaches.get(prefix, namespace, name) ?? (yield* this.storage.get(keyFor(prefix, namespace, name)));
     if (found === undefined) throw notFound({ group: '', resource: plural }, name);
     const own: BoundObject = { name, uid: found.metadata.uid ?? '' };

@@ -44,7 +44,7 @@ export class WatchStreams {
       resource.groupVersion === 'v1' ? resource.declaration.resource : `${resource.declaration.resource}.${resource.declaration.group}`;
     const encode = this.encoder(options);
     const send = (type: string, object: unknown, cause: number): void => stream.send({ type, object, cause }, type);
-    // Where a webhook converts, events wait for it, in order.
+    // With a conversion webhook, events queue up here until they are converted.
     const waiting = resource.prepare === undefined ? undefined : this.host.tasks.mailbox<CacheChange>();
     const watcher: Watcher = {
       fromRevision: options.fromRevision,
@@ -133,7 +133,7 @@ export class WatchStreams {
         yield* convertVersions(resource, [next.object], 'served');
       } catch (error) {
         if (!(error instanceof ApiError)) throw error;
-        // The real server ends a watch whose objects it cannot convert; the client lists again, and is told then.
+        // Like upstream, end the watch if its objects cannot be converted. The client then lists again.
         stream.send({ type: 'ERROR', object: error.status, cause: change.cause }, 'ERROR');
         return stream.close();
       }

@@ -7,7 +7,7 @@ import { nodeNameOf } from '../stages/user.ts';
 import { nodeRules } from '../bootstrap/cluster-roles.ts';
 import { ruleAllows, type Attributes, type Decision } from './rbac-authorizer.ts';
 
-/** undefined: not a node, or no opinion (RBAC is asked next). */
+/** Returns undefined if the user is not a node or it has no opinion. RBAC decides then. */
 export class NodeAuthorizer {
   constructor(private readonly watchCaches: WatchCaches) {}
 

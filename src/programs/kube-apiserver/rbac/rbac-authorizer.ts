@@ -22,7 +22,7 @@ interface SubjectBinding {
   readonly binding: RoleBinding;
   readonly subject: Subject;
 }
-/** A rule with where it comes from. */
+/** A rule and the binding that grants it. */
 export interface GrantedRule {
   readonly rule: PolicyRule;
   readonly why: string;

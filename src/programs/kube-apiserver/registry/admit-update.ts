@@ -15,7 +15,7 @@ import { keepSystemFields } from './system-metadata.ts';
 import { type Target, nameOf, invalidObject, admissionRequest, storageKey } from './target.ts';
 
 export interface UpdateOptions {
-  /** PUT of an object that is not there makes it, where the kind allows that; apply always does. */
+  /** Builds the object if it does not exist. An apply always creates; a PUT only for kinds that allow it. */
   readonly createWhenMissing?: (() => StoredObject) | undefined;
   /** Which part of the declaration prepares the object: the whole, its status, or nothing (the caller did). */
   readonly prepare: 'main' | 'status' | 'none';

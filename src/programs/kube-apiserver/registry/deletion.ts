@@ -19,7 +19,7 @@ export interface DeletionStep {
 
 /** Kinds that do not support garbage collection. */
 const withoutGarbageCollection = new Set(['events', 'events.events.k8s.io']);
-/** Kinds that leave their dependants alone unless told otherwise, as they did before there was a garbage collector. */
+/** Kinds that orphan their dependents by default, as they did before the garbage collector existed. */
 const orphaning = new Set(['replicationcontrollers', 'jobs.batch']);
 
 export function decideDeletion(object: StoredObject, resource: string, group: string, options: DeleteOptions, nowMs: number): DeletionStep {

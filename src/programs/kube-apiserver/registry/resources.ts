@@ -19,7 +19,7 @@ export interface ServedResource {
 export class ResourceTable {
   private readonly byPath = new Map<string, ServedResource>();
   private readonly byKind = new Map<string, ServedResource>();
-  /** Grows when kinds come or go: discovery documents are made anew. */
+  /** Increases when the served kinds change, which invalidates the discovery documents. */
   generation = 0;
 
   add(resource: ServedResource): void {

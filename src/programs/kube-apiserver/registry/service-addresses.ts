@@ -337,7 +337,7 @@ export class ServiceAddresses implements KindHooks {
 const isSelectorless = (spec: Fields): boolean =>
   spec['clusterIP'] === 'None' && Object.keys((spec['selector'] ?? {}) as object).length === 0;
 
-/** This cluster speaks IPv4. */
+/** The cluster supports only IPv4. */
 function checkFamilies(service: StoredObject): void {
   const spec = specOf(service);
   if (spec['type'] === 'ExternalName' || isSelectorless(spec)) return;
@@ -365,7 +365,7 @@ function familiesOf(spec: Fields): Fields {
 /** Marks the health check node port in a list of ports. */
 const healthPort = 0;
 
-/** With the port of the health check, where there is one. */
+/** The Service's ports, including its health check node port. */
 function portsOf(service: StoredObject | undefined): readonly Port[] {
   const spec = specOf(service);
   const ports = (spec['ports'] ?? []) as readonly Port[];

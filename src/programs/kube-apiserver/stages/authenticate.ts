@@ -12,7 +12,7 @@ import type { Config } from '../config.ts';
 import type { WatchCaches } from '../storage/watch-caches.ts';
 import { anonymous, authenticatedGroup, serviceAccountUser, type User } from './user.ts';
 
-/** `audiences`: those that the token is for and that were asked about. */
+/** `audiences` are those that both the token and the request name. */
 export type Authentication = { readonly user: User; readonly audiences?: readonly string[] } | { readonly problem: string };
 
 export class Authenticator {

@@ -54,7 +54,7 @@ export function attributesOf(user: User, info: RequestInfo): Attributes {
   };
 }
 
-/** The refusal, in the words of the real server. */
+/** The refusal, with the messages of the real server. */
 export function forbiddenFor(attributes: Attributes, reason: string): ApiError {
   const { user, verb, group, resource, subresource, namespace, name, path } = attributes;
   const tail = reason === '' ? '' : `: ${reason}`;

@@ -49,7 +49,7 @@ export class WatchHub {
     this.stream?.send({ progress: true } satisfies WatchRequest, 'progress');
   }
 
-  /** Lists a collection until it works, then has it watched from there. */
+  /** Lists a collection, with retries, and then watches it from that revision. */
   private *fill(id: number): Task<void> {
     const cache = this.caches[id] as WatchCache;
     let pauseMs = 100;
@@ -127,7 +127,7 @@ export class WatchHub {
             this.host.tasks.spawn(`cache ${cache.prefix}`, this.fill(response.watchId));
             continue;
           }
-          // No leader, or the member goes away: everything is watched anew.
+          // The member has no leader or is stopping: restart all watches.
           return true;
         }
         for (const event of response.events) {

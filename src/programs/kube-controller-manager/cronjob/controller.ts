@@ -1,4 +1,4 @@
-// The CronJob controller: makes a Job each time its schedule comes due.
+// The CronJob controller: creates a Job whenever the schedule is due.
 import type { Job, CronJob } from '../../../api/generated/batch-v1.ts';
 import type { ObjectReference } from '../../../api/generated/core-v1.ts';
 import { definedFields } from '../../../api/meta/defined-fields.ts';

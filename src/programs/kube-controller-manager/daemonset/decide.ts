@@ -125,7 +125,7 @@ export function decidePods(
         else running.push(pod);
       }
       if (running.length <= 1) {
-        // With surge, a pod that is going does not block its successor.
+        // With surge, a terminating pod does not block its successor.
         if (surge && running.length === 0 && shouldRun && here.length > 0 && here.every(isTerminating)) create.push(name);
         continue;
       }

@@ -37,7 +37,7 @@ export function startDeploymentController(context: ControllerContext): void {
     }
   });
   pods.onChange(({ type, object }) => {
-    // Recreate goes on when the last old pod is gone.
+    // The Recreate strategy continues when the last old pod is gone.
     if (type !== 'delete') return;
     const owner = controllerOf(object);
     if (owner?.kind !== 'ReplicaSet') return;

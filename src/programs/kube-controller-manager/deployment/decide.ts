@@ -159,7 +159,7 @@ export interface Scale {
   readonly replicas: number;
 }
 
-/** How the old ReplicaSets shrink in this step of a rolling update: first their unhealthy pods, then as many as may be missing. */
+/** Scales down the old ReplicaSets in one step of a rolling update: first their unhealthy pods, then as many as maxUnavailable allows. */
 export function decideOldScales(
   deployment: Deployment,
   all: readonly ReplicaSet[],

@@ -175,7 +175,7 @@ export class Rollout {
     yield* this.rolloutStatus();
   }
 
-  /** Finds the ReplicaSet of the present template and brings its revision up to date, or makes it. */
+  /** Finds the ReplicaSet of the current template and updates its revision, or creates it. */
   private *findNew(create: boolean): Task<void> {
     const existing = findNewReplicaSet(this.deployment, this.sets);
     const olds = this.sets.filter((set) => set.metadata.uid !== existing?.metadata.uid);

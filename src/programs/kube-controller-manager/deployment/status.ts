@@ -125,7 +125,7 @@ export function computeRolloutStatus(
           ? `Deployment "${deployment.metadata.name}" is progressing.`
           : `ReplicaSet "${newSet.metadata.name}" is progressing.`;
       const condition = newCondition('Progressing', 'True', 'ReplicaSetUpdated', message, now);
-      // The clock of the deadline starts anew with every bit of progress.
+      // Any progress restarts the deadline.
       const kept =
         current?.status === 'True' && current.lastTransitionTime !== undefined
           ? { ...condition, lastTransitionTime: current.lastTransitionTime }

@@ -1,4 +1,4 @@
-// The EndpointSlice controller: what kube-proxy and CoreDNS read to find a Service's pods.
+// The EndpointSlice controller: lists each Service's pods in the slices that kube-proxy and CoreDNS read.
 import type { Node, Pod, Service } from '../../../api/generated/core-v1.ts';
 import type { EndpointSlice } from '../../../api/generated/discovery-v1.ts';
 import { canonicalText } from '../../../api/meta/hash.ts';

@@ -1,4 +1,4 @@
-// The pods of a Job: made when too few are active, taken away when too many, each with a finalizer until it has been counted.
+// Creates and deletes a Job's pods. Each pod has a finalizer until the Job has counted it.
 import type { Job } from '../../../api/generated/batch-v1.ts';
 import type { Pod, PodTemplateSpec } from '../../../api/generated/core-v1.ts';
 import { ignoring, isNotFound } from '../../../client/api-error.ts';

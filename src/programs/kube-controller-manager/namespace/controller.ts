@@ -17,7 +17,7 @@ interface RemainingObjects {
   readonly kind: string;
   readonly count: number;
   readonly finalizers: readonly string[];
-  /** How long it may take until it is gone: pods have their grace, finalizers are given 15 s. */
+  /** The estimated time until they are gone: the pods' grace period, or 15 s for finalizers. */
   readonly seconds: number;
 }
 

@@ -249,7 +249,7 @@ class Binder {
     }
   }
 
-  /** From the cache, or else asked for: a volume must not be given up because the cache is behind. */
+  /** Reads the cache, and then the API server: a stale cache must not release a volume. */
   private *claimOf(volume: PersistentVolume): Task<PersistentVolumeClaim | undefined> {
     const { namespace = '', name: claimName = '' } = volume.spec.claimRef ?? {};
     const cached = this.known.claims.get(`${namespace}/${claimName}`);

@@ -1,4 +1,4 @@
-// How many replicas the measured use of a resource asks for. Pure; as the replica calculator of pkg/controller/podautoscaler.
+// Computes the number of replicas from measured usage, like the replica calculator of pkg/controller/podautoscaler.
 import type { Pod } from '../../../api/generated/core-v1.ts';
 import { findCondition } from '../../../api/meta/conditions.ts';
 import { milliValue } from '../../../api/meta/quantity.ts';

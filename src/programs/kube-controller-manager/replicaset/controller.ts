@@ -87,7 +87,7 @@ function start(context: ControllerContext, flavour: ReplicatedKind): void {
     if (key !== undefined) {
       queue.add(key);
       const minReadySeconds = sets.get(key)?.spec.minReadySeconds ?? 0;
-      // The pod turned ready: look again when it has been so for long enough.
+      // The pod became ready: sync again after minReadySeconds.
       if (old !== undefined && !isReady(old) && isReady(object) && minReadySeconds > 0) queue.addAfter(key, minReadySeconds * 1000 + 1000);
     }
   });

@@ -1,4 +1,4 @@
-// ReplicaSet (and ReplicationController): how many pods are too few or too many, which ones go, and what the status then says. Pure.
+// Pure decisions for ReplicaSets and ReplicationControllers: how many pods to create, which to delete, and the resulting status.
 import type { ReplicaSetStatus } from '../../../api/generated/apps-v1.ts';
 import type { Pod } from '../../../api/generated/core-v1.ts';
 import { findCondition, removeCondition, setCondition, type Condition } from '../../../api/meta/conditions.ts';

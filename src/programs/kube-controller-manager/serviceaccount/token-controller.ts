@@ -62,7 +62,7 @@ export function startServiceAccountTokenController(context: ControllerContext): 
     }
   }
 
-  /** The copy may lack an account that was made a moment ago. */
+  /** The cache may not yet have an account that was just created. */
   function* liveAccount(namespace: string, name: string): Task<ApiObject | undefined> {
     const known = accounts.get(`${namespace}/${name}`);
     if (known !== undefined || name === '') return known;

@@ -20,7 +20,7 @@ function* guarded(task: Task<void>, errors: Error[]): Task<void> {
   }
 }
 
-/** One, then two, four, eight...: a mistake that every request makes is noticed after few of them. */
+/** Sends requests in batches of 1, 2, 4, 8..., so that an error common to all of them shows after only a few. */
 export function* slowStart(
   host: Host,
   name: string,

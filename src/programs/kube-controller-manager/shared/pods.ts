@@ -1,4 +1,4 @@
-// Questions about pods that every workload controller asks.
+// Predicates and orderings of pods that the workload controllers share.
 import type { Pod } from '../../../api/generated/core-v1.ts';
 import { findCondition } from '../../../api/meta/conditions.ts';
 import { parseTime } from '../../../api/meta/time.ts';

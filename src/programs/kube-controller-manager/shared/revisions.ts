@@ -35,7 +35,7 @@ export interface RevisionRequest {
   readonly annotations?: Readonly<Record<string, string>> | undefined;
 }
 
-/** The revision of the present template: an old one is given the newest number, a new one is made. */
+/** The revision of the current template. Reuses a matching old one under the newest number, or creates one. */
 export function* currentRevision(request: RevisionRequest): Task<ControllerRevision> {
   const { client, owner, template, existing } = request;
   const namespace = owner.metadata.namespace ?? '';

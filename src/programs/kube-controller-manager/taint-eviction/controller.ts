@@ -29,41 +29,42 @@ export function startTaintEvictionController(context: ControllerContext): void {
 
   nodes.onChange(({ type, object, old }) => {
     if (type !== 'delete' && old !== undefined && old.spec === object.spec) return;
-    if (noExecute(object).length > 0 || (old !== undefined && noExecute(old).length > 0)) queue.add(object.metadata.name);
+    if (noExecuteTaints(object).length > 0 || (old !== undefined && noExecuteTaints(old).length > 0)) queue.add(object.metadata.name);
   });
   pods.onChange(({ type, object, old }) => {
     const key = keyOf(object);
-    if (type === 'delete') return cancel(key, false);
+    if (type === 'delete') return void cancel(key);
     const node = object.spec.nodeName ?? '';
     if (node === '' || (old !== undefined && old.spec.nodeName === node && old.spec.tolerations === object.spec.tolerations)) return;
     const found = nodes.get(node);
-    if (found !== undefined && noExecute(found).length > 0) consider(object, noExecute(found));
+    if (found !== undefined && noExecuteTaints(found).length > 0) planEviction(object, noExecuteTaints(found));
   });
 
   function* reconcile(name: string): Task<void> {
     const node = nodes.get(name);
-    const taints = node === undefined ? [] : noExecute(node);
+    const taints = node === undefined ? [] : noExecuteTaints(node);
     for (const pod of pods.byIndex('node', name)) {
-      if (taints.length === 0) cancel(keyOf(pod), true);
-      else consider(pod, taints);
+      if (taints.length === 0) cancelWithEvent(keyOf(pod));
+      else planEviction(pod, taints);
     }
   }
 
-  function consider(pod: Pod, taints: readonly Taint[]): void {
+  /** Schedules, brings forward or cancels the pod's eviction. */
+  function planEviction(pod: Pod, taints: readonly Taint[]): void {
     const key = keyOf(pod);
     const stayMs = computeStayMs(taints, pod.spec.tolerations ?? []);
     const before = scheduled.get(key);
-    if (stayMs === Infinity) return cancel(key, true);
+    if (stayMs === Infinity) return cancelWithEvent(key);
     const nowMs = context.nowMs();
     if (stayMs === 0) {
-      cancel(key, false);
+      cancel(key);
       schedule(key, nowMs, 0);
       return;
     }
     if (before !== undefined) {
       // The toleration time counts from the first taint. A later taint can only shorten it.
       if (before.createdMs + stayMs >= before.dueMs) return;
-      cancel(key, false);
+      cancel(key);
       return schedule(key, before.createdMs, Math.max(0, before.createdMs + stayMs - nowMs));
     }
     schedule(key, nowMs, stayMs);
@@ -74,13 +75,17 @@ export function startTaintEvictionController(context: ControllerContext): void {
     scheduled.set(key, { createdMs, dueMs: context.nowMs() + afterMs, task });
   }
 
-  function cancel(key: string, recordsEvent: boolean): void {
-    const before = scheduled.get(key);
-    if (before === undefined) return;
+  /** Returns whether an eviction was still pending. */
+  function cancel(key: string): boolean {
+    const task = scheduled.get(key)?.task;
     scheduled.delete(key);
-    if (before.task.done) return;
-    before.task.cancel();
-    if (recordsEvent) recorder.event(podRef(key), 'Normal', 'TaintManagerEviction', `Cancelling deletion of Pod ${key}`);
+    if (task === undefined || task.done) return false;
+    task.cancel();
+    return true;
+  }
+
+  function cancelWithEvent(key: string): void {
+    if (cancel(key)) recorder.event(podRef(key), 'Normal', 'TaintManagerEviction', `Cancelling deletion of Pod ${key}`);
   }
 
   function* evictLater(key: string, afterMs: number): Task<void> {
@@ -111,22 +116,15 @@ export function startTaintEvictionController(context: ControllerContext): void {
     const before = pod.status?.conditions ?? [];
     const after = setCondition(before, condition, context.now());
     const added = after.find(({ type }) => type === 'DisruptionTarget');
-    if (after !== before && added !== undefined)
-      yield* client.patch(
-        refs.pods,
-        namespace,
-        name,
-        strategicPatch,
-        { metadata: { uid: pod.metadata.uid }, status: { conditions: [added] } },
-        { subresource: 'status' },
-      );
+    const patch = { metadata: { uid: pod.metadata.uid }, status: { conditions: [added] } };
+    if (after !== before) yield* client.patch(refs.pods, namespace, name, strategicPatch, patch, { subresource: 'status' });
     yield* client.delete(refs.pods, namespace, name);
   }
 
   context.start({ name: 'taint-eviction', queue, workers: 8, watches: [nodes, pods], reconcile });
 }
 
-function noExecute(node: Node): readonly Taint[] {
+function noExecuteTaints(node: Node): readonly Taint[] {
   return (node.spec?.taints ?? []).filter(({ effect }) => effect === 'NoExecute');
 }
 

@@ -1,8 +1,8 @@
-// How long may a pod stay on a node with these NoExecute taints? Pure.
+// Computes how long a pod may stay on a node with NoExecute taints.
 import type { Taint, Toleration } from '../../../api/generated/core-v1.ts';
 import { toleratesTaint } from '../shared/taints.ts';
 
-/** 0: it must go now; Infinity: it may stay; else milliseconds. */
+/** Milliseconds until the eviction: 0 for now, Infinity for never. */
 export function computeStayMs(taints: readonly Taint[], tolerations: readonly Toleration[]): number {
   const used: Toleration[] = [];
   for (const taint of taints) {

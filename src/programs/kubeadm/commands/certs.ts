@@ -63,7 +63,7 @@ function expires(ms: number): string {
 }
 
 /** As duration.ShortHumanDuration: the largest unit only. */
-export function residual(leftMs: number): string {
+export function timeLeftText(leftMs: number): string {
   const seconds = Math.floor(leftMs / 1000);
   if (seconds < -1) return '<invalid>';
   if (seconds < 0) return '0s';
@@ -89,7 +89,7 @@ function table(rows: readonly (readonly string[])[]): string {
 
 export function* checkExpiration(context: Context): Task<ExitCode> {
   const nowMs = context.host.clock.wallMs();
-  const cells = (certificate: Certificate): string[] => [expires(certificate.notAfterMs), residual(certificate.notAfterMs - nowMs)];
+  const cells = (certificate: Certificate): string[] => [expires(certificate.notAfterMs), timeLeftText(certificate.notAfterMs - nowMs)];
   const leaves = entries(context).map(({ name, authority, certificate }) =>
     certificate === undefined ? [`!MISSING! ${name}`, '', '', '', ''] : [name, ...cells(certificate), authority, 'no'],
   );

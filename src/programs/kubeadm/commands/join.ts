@@ -120,7 +120,7 @@ function* prepareControlPlane(context: Context, plan: ClusterPlan, bootstrap: Ap
   yield* context.write(files);
 }
 
-/** As a learner first, so that a member that has to catch up does not count in the majority. */
+/** Joins as a learner first, so that the member does not count towards the quorum while it catches up. */
 function* joinEtcd(context: Context, plan: ClusterPlan): Task<void> {
   context.phase('etcd-join');
   const { machine } = context;

@@ -1,4 +1,4 @@
-// kubeadm reset: takes this machine out of its cluster, as far as the machine itself goes.
+// kubeadm reset: undoes init or join on this machine.
 import type { ExitCode } from '../../../kernel/host.ts';
 import { isApiError } from '../../../client/api-error.ts';
 import { NetworkError } from '../../../kernel/network/network-error.ts';

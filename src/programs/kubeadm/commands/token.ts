@@ -11,7 +11,7 @@ import { generateToken, isToken, listTokens, nodeTokenGroup, tokenSecret, type B
 import { pkiFolder } from '../certificates.ts';
 import { fetchPlan } from '../cluster-plan-source.ts';
 import { Failure, type Context } from '../context.ts';
-import { residual } from './certs.ts';
+import { timeLeftText } from './certs.ts';
 
 const dayMs = 86_400_000;
 
@@ -31,8 +31,8 @@ export function* createToken(context: Context, api: ApiClient, text: string, ttl
 export function joinCommand(context: Context, endpoint: string, token: string, certificateKey?: string): string {
   const authority = loadCertificates(context.host, `${pkiFolder}/ca.crt`)[0];
   if (authority === undefined) throw new Failure(`failed to load CA certificate ${pkiFolder}/ca.crt`);
-  const more = certificateKey === undefined ? '' : ` --control-plane --certificate-key ${certificateKey}`;
-  return `kubeadm join ${endpoint} --token ${token} --discovery-token-ca-cert-hash ${authorityPin(authority)}${more}`;
+  const controlPlaneFlags = certificateKey === undefined ? '' : ` --control-plane --certificate-key ${certificateKey}`;
+  return `kubeadm join ${endpoint} --token ${token} --discovery-token-ca-cert-hash ${authorityPin(authority)}${controlPlaneFlags}`;
 }
 
 export function* tokenCreate(context: Context): Task<ExitCode> {
@@ -54,11 +54,11 @@ export function* tokenList(context: Context): Task<ExitCode> {
   const nowMs = context.host.clock.wallMs();
   const rows = tokens.map((token) => [
     `${token.id}.${token.secret}`,
-    token.expiresMs === undefined ? '<forever>' : residual(token.expiresMs - nowMs),
+    token.expiresMs === undefined ? '<forever>' : timeLeftText(token.expiresMs - nowMs),
     token.expiresMs === undefined ? '<never>' : formatTime(token.expiresMs),
-    token.usages.length === 0 ? '<none>' : token.usages.join(','),
-    token.description === '' ? '<none>' : token.description,
-    token.groups.length === 0 ? '<none>' : token.groups.join(','),
+    token.usages.join(',') || '<none>',
+    token.description || '<none>',
+    token.groups.join(',') || '<none>',
   ]);
   const all = [['TOKEN', 'TTL', 'EXPIRES', 'USAGES', 'DESCRIPTION', 'EXTRA GROUPS'], ...rows];
   const widths = [0, 1, 2, 3, 4].map((column) => Math.max(...all.map((row) => row[column]?.length ?? 0)));

@@ -123,7 +123,7 @@ function* mirrorHash(api: ApiClient, component: ControlPlaneComponent, node: str
 function* waitForEtcd(context: Context): Task<void> {
   context.print('[upgrade/etcd] Waiting for etcd to become available');
   yield* context.waitFor('etcd cluster is not healthy', timeoutMs, function* () {
-    // Made anew each time: it shows a certificate that was renewed a moment ago.
+    // Use a new client each time, because the certificate may just have been renewed.
     return (yield* new EtcdMembers(context.host, [`${context.machine.address}:2379`]).list()).length > 0 ? true : undefined;
   });
 }

@@ -1,4 +1,4 @@
-// Which versions a cluster runs, and which one it may be upgraded to: kubeadm's skew policies (phases/upgrade/policy.go), in its words.
+// Reads a cluster's versions and checks an upgrade against kubeadm's skew policy (phases/upgrade/policy.go).
 import type { Pod } from '../../../api/generated/core-v1.ts';
 import type { ApiObject } from '../../../api/meta/object.ts';
 import { isConditionTrue, type Condition } from '../../../api/meta/conditions.ts';

@@ -104,7 +104,7 @@ function entriesOf(disk: Disk, path: string, isFile: boolean, name: string): rea
 
 function* download(k: Kubectl, source: Place, target: Place): Task<void> {
   const done = yield* execute(k, source, ['tar', 'cf', '-', source.path]);
-  // The real one prints what tar complains of on standard output.
+  // The real kubectl prints tar's errors on standard output.
   k.out(done.err);
   if (done.exitCode !== 0) throw failed(k, { ...done, err: '' });
   const entries = readArchive(done.out);

@@ -100,7 +100,7 @@ function checkFlags(k: Kubectl, args: readonly string[]): void {
 const isAttached = (k: Kubectl): boolean =>
   k.flags.changed('attach') ? k.flags.bool('attach') : k.flags.bool('stdin') || k.flags.bool('tty');
 
-/** The part of the debugging container that the flags say. */
+/** The fields of the debug container that come from flags. */
 function containerOf(k: Kubectl, name: string, args: readonly string[]): Any {
   const { flags } = k;
   const env = flags.list('env').map((pair) => {
@@ -297,7 +297,7 @@ function* debugNode(k: Kubectl, node: Any, args: readonly string[]): Task<void> 
   if (isAttached(k)) yield* attach(k, k.namespace, name, container);
 }
 
-/** Waits until the container runs, or has run, and speaks with it. */
+/** Waits until the container has started, then attaches to it. */
 function* attach(k: Kubectl, namespace: string, name: string, container: string): Task<void> {
   const statusOf = (pod: Any): Any =>
     [

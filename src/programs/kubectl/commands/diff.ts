@@ -45,7 +45,7 @@ export const diffCommand: Command = {
   },
 };
 
-/** An object as it is and as it would be; undefined where it is not there. */
+/** An object before and after the change; undefined if it does not exist. */
 interface Sides {
   readonly before: Any;
   readonly after: Any;

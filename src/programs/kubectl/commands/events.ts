@@ -44,7 +44,7 @@ export const eventsCommand: Command = {
     const list: Any = yield* k.call('GET', path, { query: { fieldSelector, limit: String(flags.int('chunk-size')) } });
     const wanted = (event: Any): boolean => types.length === 0 || types.includes(event.type);
     const found = itemsOf(list, eventMapping).filter(wanted);
-    // Without the Z, which is greater than a fraction's point.
+    // Compare without the Z, which would sort after a decimal point.
     const events = goSort(found, (a, b) => lastTime(a).replace('Z', '') < lastTime(b).replace('Z', ''));
     const printer = objectPrinter(k);
     const writer = new TabWriter(tableOptions);

@@ -104,7 +104,7 @@ function terminalOf(k: Kubectl, stdin: boolean, tty: boolean): boolean {
   return false;
 }
 
-/** Standard input goes out, output comes back, until the other side says how it ended. */
+/** Sends standard input and prints the output, until the server reports the exit code. */
 function* relayStreams(k: Kubectl, stream: ApiStream, withInput: boolean, tty: boolean): Task<number> {
   const restore = tty ? k.outside.terminal?.raw((width, height) => stream.send({ resize: { width, height } })) : undefined;
   const feeder = withInput ? k.host.tasks.spawn('stdin', feed(k, stream)) : undefined;

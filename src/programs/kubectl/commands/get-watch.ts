@@ -13,7 +13,7 @@ import { writeTable } from '../printers/table.ts';
 import { tableAccept, styleOf, asTable } from './get-table.ts';
 import type { GetTarget } from './get.ts';
 
-/** With --request-timeout a watch ends when its time is over, and that is no failure. */
+/** Receives the next event. Reaching --request-timeout ends a watch without an error. */
 function* receiveUntil(k: Kubectl, stream: ApiStream, endsMs: number | undefined): Task<unknown> {
   if (endsMs === undefined) return yield* stream.receive();
   try {

@@ -1,5 +1,6 @@
 // kubectl label and kubectl annotate.
 import { omitEmpty } from '../../../api/meta/defined-fields.ts';
+import { applyMergePatch } from '../../../api/meta/patch/merge-patch.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { isValidLabelValue } from '../../../api/meta/names.ts';
 import {
@@ -22,7 +23,7 @@ import { filesGiven } from '../manifest-files.ts';
 import { nameOf, ResultPrinter } from '../printers/print-object.ts';
 import { dryRunOf, dryRunSuffix, fetchTargets, patchObject } from './act.ts';
 
-const shared = [
+const commonFlags = [
   recordFlag,
   ...fileFlags,
   ...outputFlags,
@@ -43,7 +44,15 @@ interface Changes {
   readonly removals: readonly string[];
 }
 
-function parseChanges(args: readonly string[], what: 'label' | 'annotation'): Changes {
+type Noun = 'label' | 'annotation';
+
+function conflictError(noun: Noun, key: string): CommandError {
+  if (noun === 'label') return new CommandError('can not both modify and remove a label in the same command');
+  return new CommandError(`can not both modify and remove the following annotation(s) in the same command: ${key}`);
+}
+
+/** The arguments are resources, followed by changes: `key=value` adds and `key-` removes. */
+function parseChanges(args: readonly string[], noun: Noun): Changes {
   const isChange = (arg: string): boolean => (arg.includes('=') && !arg.startsWith('=')) || (arg.endsWith('-') && arg.length > 1);
   const index = args.findIndex(isChange);
   const resources = index < 0 ? [...args] : args.slice(0, index);
@@ -54,88 +63,38 @@ function parseChanges(args: readonly string[], what: 'label' | 'annotation'): Ch
     if (equals > 0) {
       const key = arg.slice(0, equals);
       const value = arg.slice(equals + 1);
-      if (what === 'label') {
+      if (noun === 'label') {
         const problems = isValidLabelValue(value);
         if (problems.length > 0) throw new CommandError(`invalid label value: ${quote(arg)}: ${problems.join(';')}`);
       }
-      if (removals.includes(key))
-        throw new CommandError(
-          what === 'label'
-            ? `can not both modify and remove a label in the same command`
-            : `can not both modify and remove the following annotation(s) in the same command: ${key}`,
-        );
+      if (removals.includes(key)) throw conflictError(noun, key);
       additions[key] = value;
     } else if (arg.endsWith('-')) removals.push(arg.slice(0, -1));
-    else if (what === 'label') throw new CommandError(`unknown label spec: ${arg}`);
+    else if (noun === 'label') throw new CommandError(`unknown label spec: ${arg}`);
     else throw new CommandError(`all resources must be specified before annotation changes: ${arg}`);
   }
-  for (const key of removals)
-    if (Object.hasOwn(additions, key))
-      throw new CommandError(
-        what === 'label'
-          ? 'can not both modify and remove a label in the same command'
-          : `can not both modify and remove the following annotation(s) in the same command: ${key}`,
-      );
+  for (const key of removals) if (Object.hasOwn(additions, key)) throw conflictError(noun, key);
   return { resources, additions, removals };
 }
 
-function* changeMetadata(k: Kubectl, what: 'label' | 'annotation'): Task<void> {
+function* changeMetadata(k: Kubectl, noun: Noun): Task<void> {
   const { flags } = k;
-  const field = what === 'label' ? 'labels' : 'annotations';
-  const { resources, additions, removals } = parseChanges(flags.args, what);
+  const changes = parseChanges(flags.args, noun);
+  const { resources, additions, removals } = changes;
   if (resources.length < 1 && !filesGiven(k))
     throw new CommandError('one or more resources must be specified as <resource> <name> or <resource>/<name>');
-  const none = Object.keys(additions).length === 0 && removals.length === 0;
-  if (none && !flags.bool('list')) throw new CommandError(`at least one ${what} update is required`);
-  const dryRun = flags.has('local') && flags.bool('local') ? 'client' : dryRunOf(k);
+  const hasNoChanges = Object.keys(additions).length === 0 && removals.length === 0;
+  if (hasNoChanges && !flags.bool('list')) throw new CommandError(`at least one ${noun} update is required`);
+  const dryRun = flags.bool('local') ? 'client' : dryRunOf(k);
   const printer = new ResultPrinter(k);
   const { infos, errors } = yield* fetchTargets(k, resources, { keepGoing: true });
   for (const info of infos) {
     try {
-      const now: Record<string, string> = info.object.metadata[field] ?? {};
-      if (flags.bool('list')) {
-        list(k, info, now, what, infos.length);
-        if (none) continue;
-      }
-      const clashes = Object.keys(additions).filter((key) => now[key] !== undefined && now[key] !== additions[key]);
-      if (!flags.bool('overwrite') && clashes.length > 0) {
-        if (what === 'annotation') {
-          const clashList = clashes.map((key) => `'${key}' already has a value (${now[key]})`).join('; ');
-          throw new CommandError(`--overwrite is false but found the following declared annotation(s): ${clashList}`);
-        }
-        throw new CommandError(clashes.map((key) => `'${key}' already has a value (${now[key]}), and --overwrite is false`).join('\n'));
-      }
-      const gone = removals.filter((key) => {
-        if (now[key] !== undefined) return true;
-        if (what === 'label') k.line(`label ${quote(key)} not found.`);
-        return false;
-      });
-      const added = Object.keys(additions).filter((key) => now[key] !== additions[key]);
-      const message = what === 'label' ? labelOperation(added.length, gone.length, flags.bool('overwrite')) : 'annotated';
-      const patch: Record<string, string | null> = {};
-      for (const key of added) patch[key] = additions[key] as string;
-      for (const key of gone) patch[key] = null;
-      const values: Record<string, string> = { ...now };
-      for (const key of added) values[key] = additions[key] as string;
-      for (const key of gone) delete values[key];
-      let answer: Any = { ...info.object, metadata: { ...info.object.metadata, [field]: values } };
-      const noted = k.recorded({}) as { metadata?: object };
-      const isChange = added.length > 0 || gone.length > 0 || noted.metadata !== undefined;
-      const body = {
-        metadata: {
-          ...noted.metadata,
-          ...(isChange ? { [field]: what === 'label' ? patch : { ...patch, ...(noted.metadata as Any)?.annotations } } : {}),
-          ...omitEmpty({ resourceVersion: flags.string('resource-version') }),
-        },
-      };
-      if (dryRun !== 'client' && (isChange || what === 'label'))
-        answer = yield* patchObject(k, info, 'merge', isChange ? body : {}, { manager: flags.string('field-manager'), dryRun });
-      else if (dryRun !== 'client') answer = yield* patchObject(k, info, 'merge', {}, { manager: flags.string('field-manager'), dryRun });
-      if (!flags.bool('list'))
-        printer.print(
-          { apiVersion: info.object.apiVersion, kind: info.object.kind, ...answer },
-          message + dryRunSuffix(flags.has('local') && flags.bool('local') ? 'none' : dryRun),
-        );
+      if (flags.bool('list')) list(k, info, noun, infos.length);
+      if (hasNoChanges) continue;
+      const { object, operation } = yield* changeObject(k, info, noun, changes, dryRun);
+      const suffix = flags.bool('local') ? '' : dryRunSuffix(dryRun);
+      if (!flags.bool('list')) printer.print({ apiVersion: info.object.apiVersion, kind: info.object.kind, ...object }, operation + suffix);
     } catch (error) {
       errors.push(error);
     }
@@ -143,8 +102,39 @@ function* changeMetadata(k: Kubectl, what: 'label' | 'annotation'): Task<void> {
   throwAll(errors);
 }
 
-function list(k: Kubectl, info: Info, values: Readonly<Record<string, string>>, what: string, count: number): void {
-  if (count > 1) k.line(`Listing ${what === 'label' ? 'labels' : 'annotations'} for ${nameOf(info.object).replace('/', '/')}:`);
+function* changeObject(k: Kubectl, info: Info, noun: Noun, { additions, removals }: Changes, dryRun: ReturnType<typeof dryRunOf>) {
+  const { flags } = k;
+  const field = `${noun}s`;
+  const current: Record<string, string> = info.object.metadata[field] ?? {};
+  const added = Object.keys(additions).filter((key) => current[key] !== additions[key]);
+  const removed = removals.filter((key) => current[key] !== undefined);
+  if (!flags.bool('overwrite')) rejectOverwrites(noun, current, added);
+  if (noun === 'label') for (const key of removals) if (!removed.includes(key)) k.line(`label ${quote(key)} not found.`);
+  const operation = noun === 'label' ? labelOperation(added.length, removed.length, flags.bool('overwrite')) : 'annotated';
+  const patch = Object.fromEntries([...added.map((key) => [key, additions[key]]), ...removed.map((key) => [key, null])]);
+  if (dryRun === 'client') return { operation, object: applyMergePatch(info.object, { metadata: { [field]: patch } }) as Any };
+
+  // With --record, the command line is stored in an annotation.
+  const recorded = (k.recorded({}) as Any).metadata;
+  const metadata = {
+    ...recorded,
+    [field]: { ...patch, ...recorded?.[field] },
+    ...omitEmpty({ resourceVersion: flags.string('resource-version') }),
+  };
+  const body = added.length + removed.length > 0 || recorded !== undefined ? { metadata } : {};
+  return { operation, object: yield* patchObject(k, info, 'merge', body, { manager: flags.string('field-manager'), dryRun }) };
+}
+
+function rejectOverwrites(noun: Noun, current: Readonly<Record<string, string>>, keys: readonly string[]): void {
+  const clashes = keys.filter((key) => current[key] !== undefined).map((key) => `'${key}' already has a value (${current[key]})`);
+  if (clashes.length === 0) return;
+  if (noun === 'label') throw new CommandError(clashes.map((clash) => `${clash}, and --overwrite is false`).join('\n'));
+  throw new CommandError(`--overwrite is false but found the following declared annotation(s): ${clashes.join('; ')}`);
+}
+
+function list(k: Kubectl, { object }: Info, noun: Noun, count: number): void {
+  const values = object.metadata[`${noun}s`] ?? {};
+  if (count > 1) k.line(`Listing ${noun}s for ${nameOf(object)}:`);
   const indent = count > 1 ? ' ' : '';
   for (const key of Object.keys(values).sort()) k.line(`${indent}${key}=${values[key]}`);
 }
@@ -156,10 +146,8 @@ export const labelCommand: Command = {
   examples:
     '  # Set a label\n  kubectl label pod web tier=front\n\n  # Change it\n' +
     '  kubectl label pod web tier=back --overwrite\n\n  # Remove it\n  kubectl label pod web tier-',
-  flags: [...shared, fieldManagerFlag('kubectl-label')],
-  *run(k) {
-    yield* changeMetadata(k, 'label');
-  },
+  flags: [...commonFlags, fieldManagerFlag('kubectl-label')],
+  run: (k) => changeMetadata(k, 'label'),
 };
 
 export const annotateCommand: Command = {
@@ -167,10 +155,8 @@ export const annotateCommand: Command = {
   use: 'annotate [--overwrite] (-f FILENAME | TYPE NAME) KEY_1=VAL_1 ... KEY_N=VAL_N [--resource-version=version] [options]',
   short: 'Update the annotations on a resource',
   examples: "  # Set an annotation\n  kubectl annotate pod web note='hello'\n\n  # Remove it\n  kubectl annotate pod web note-",
-  flags: [...shared, fieldManagerFlag('kubectl-annotate')],
-  *run(k) {
-    yield* changeMetadata(k, 'annotation');
-  },
+  flags: [...commonFlags, fieldManagerFlag('kubectl-annotate')],
+  run: (k) => changeMetadata(k, 'annotation'),
 };
 
 function labelOperation(added: number, removed: number, overwrite: boolean): string {

@@ -131,7 +131,7 @@ function* choosePods(k: Kubectl, argument: string | undefined, selector: string)
       }),
     ];
   } catch (error) {
-    // logs wraps this one refusal in its own words.
+    // logs wraps this one refusal with its messages.
     if (error instanceof ApiError && error.status.reason === 'NotFound')
       throw new CommandError(`error from server (NotFound): ${error.message} in namespace ${JSON.stringify(k.namespace)}`);
     throw error;

@@ -73,7 +73,7 @@ export function allContainers(pod: Any): Any[] {
   return [...(pod.spec.initContainers ?? []), ...(pod.spec.containers ?? []), ...(pod.spec.ephemeralContainers ?? [])];
 }
 
-/** The container that is meant when none is named; says so when there was a choice. */
+/** The named or default container. Prints a notice if it chose among several. */
 export function chooseContainer(k: Kubectl, pod: Any, wanted: string, quiet = false): string {
   if (wanted !== '') {
     if (!allContainers(pod).some((each) => each.name === wanted))

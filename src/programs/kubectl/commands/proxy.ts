@@ -22,7 +22,7 @@ export interface ProxyPlan {
   readonly port: number;
   /** '' for none. */
   readonly unixSocket: string;
-  /** The path of the kubeconfig's server stands before every path. */
+  /** Prefixes every path with the path of the kubeconfig's server. */
   readonly appendServerPath: boolean;
   route(method: string, path: string, hostHeader: string): Route;
   /** A file's content, as byte text, or the names in a folder. */
@@ -161,7 +161,7 @@ export const refusal = (route: Route): HttpResponse => {
   return route.to === 'forbidden' ? plain(403, 'Forbidden') : plain(404, '404 page not found');
 };
 
-/** As Go's http.FileServer: index.html stands for its folder, which is listed where there is none. */
+/** Like Go's http.FileServer, serves a folder's index.html, or else a listing. */
 function readFile(k: Kubectl, folder: string, path: string): HttpResponse {
   const inside: string[] = [];
   for (const part of path.split('/'))

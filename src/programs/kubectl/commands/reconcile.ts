@@ -86,7 +86,7 @@ function* read(k: Kubectl, info: Info): Task<Any> {
   }
 }
 
-/** A missing namespace is made, if that is allowed; if not, the server will say so of the role. */
+/** Tries to create a missing namespace. If that is forbidden, creating the role reports the error later. */
 function* ensureNamespace(k: Kubectl, name: string): Task<void> {
   const tolerated = (error: unknown, ...reasons: readonly string[]): void => {
     if (!(error instanceof ApiError) || !reasons.includes(error.status.reason ?? '')) throw error;

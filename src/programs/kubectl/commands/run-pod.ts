@@ -182,7 +182,7 @@ function podOf(k: Kubectl, name: string, image: string): Any {
   };
 }
 
-/** With an attached terminal nothing is said about the creation. */
+/** Prints nothing if a terminal will attach. */
 function* createAndPrintQuietly(k: Kubectl, object: Any, quiet: boolean): Task<Any> {
   if (!quiet) return yield* createAndPrint(k, podRef, object, { manager: 'kubectl-run' });
   return yield* k.call('POST', k.path(podMapping, k.namespace), {

@@ -126,7 +126,7 @@ function podTable(items: readonly Any[], { all, containers, headers, sum, sort }
         writer.write(`${lead}${metadata.name}\t${each.name}\t${cells([each])}\n`);
   }
   if (sum) {
-    // Without headers the real one forgets the columns before the name.
+    // Without headers the real kubectl omits the columns before the name.
     const before = '\t'.repeat(headers ? Number(all) + Number(containers) : 0);
     writer.write(`${before}\t________\t________\t\n${before}\t${cells(items.flatMap((each) => each.containers))}\n`);
   }

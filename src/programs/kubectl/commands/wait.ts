@@ -172,7 +172,7 @@ function* anyExists(k: Kubectl, subjects: readonly Listed[]): Task<boolean> {
   return subjects.length > 0;
 }
 
-/** The object that met the condition; undefined for one that was never there and should be gone. */
+/** Returns the object that met the condition, or undefined when waiting for the deletion of one that does not exist. */
 function* waitFor(k: Kubectl, subject: Listed, check: Check, timeoutMs: number, deadlineMs: number): Task<Any | undefined> {
   const what = `${subject.mapping.resource}/${subject.name}`;
   const leftMs = Math.max(0, deadlineMs - k.host.clock.nowMs());

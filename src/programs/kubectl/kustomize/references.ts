@@ -27,7 +27,7 @@ const namedByParent: Readonly<Record<string, string>> = {
   service: 'Service',
   secrets: 'Secret',
 };
-/** Keys whose object says the kind itself. */
+/** The fields whose reference has its own `kind`. */
 const typed = new Set(['roleRef', 'subjects', 'scaleTargetRef', 'dataSource', 'targetRef']);
 
 export function renameReferences(value: Any, renames: Renames, key = ''): Any {

@@ -4,7 +4,7 @@ import { goValue } from '../../../api/meta/go-value.ts';
 import { compareBytes } from '../go-text.ts';
 import { call, functionNames, isTrue, TemplateError } from './template-functions.ts';
 
-/** How {{break}} and {{continue}} leave a round. */
+/** Thrown by {{break}} and {{continue}}. */
 class LoopControl extends Error {}
 
 type Command = readonly Operand[];

@@ -203,7 +203,7 @@ export function relaxedExpression(text: string): string {
   return `{.${match[1] ?? match[2]}}`;
 }
 
-/** Runs `-o jsonpath`; throws an Error in kubectl's words. */
+/** Runs `-o jsonpath`; throws an Error with kubectl's messages. */
 export function printJsonPath(path: JsonPath, template: string, object: unknown, syntax: (value: unknown) => string): string {
   try {
     return path.print(object);

@@ -143,7 +143,7 @@ export function nameOf(object: Any): string {
 /** Prints the result of create, apply, scale and others: `deployment.apps/web created`, or the object with -o. */
 export class ResultPrinter {
   private readonly printer: ObjectPrinter | undefined;
-  /** `typed`: kubectl made the object of a Go type itself, whose fields keep their order in JSON. */
+  /** `typed`: the real kubectl builds the object from a Go type, so its JSON keeps the type's field order. */
   constructor(
     private readonly k: Kubectl,
     typed = false,

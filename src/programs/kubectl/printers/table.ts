@@ -1,4 +1,4 @@
-// Prints the Tables that the API server makes (and a NAME/AGE one where it made none).
+// Prints the API server's Tables, or a NAME/AGE table if it sent none.
 import { translateTimestampSince } from '../../../api/meta/time.ts';
 import { goValue } from '../../../api/meta/go-value.ts';
 import { compareBytes } from '../go-text.ts';

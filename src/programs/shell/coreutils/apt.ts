@@ -12,7 +12,7 @@ import { applet, getopt, simple } from './applet.ts';
 import { parseUrl } from './http-tools.ts';
 
 const listFolder = '/var/lib/apt/lists';
-/** Bytes a second, as images come. */
+/** Bytes per second, the same as for image pulls. */
 const bandwidth = 25_000_000;
 
 interface Offer {

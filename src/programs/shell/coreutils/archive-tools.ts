@@ -59,7 +59,7 @@ const tar = applet('tar', function* (host, given) {
     if (flags.has('t') || flags.has('v')) host.output.write(`${name}${folder ? '/' : ''}\n`);
     if (flags.has('t')) continue;
     const path = absolutePath(host, name.replace(/^\/+/, ''), base);
-    // Nothing is written outside of where it was asked for.
+    // Never extract outside the target folder.
     if (base !== '/' && path !== base && !path.startsWith(`${base}/`)) return fail(`${name}: refusing to extract outside of ${base}`);
     if (!folder) host.disk.write(path, content);
     else if (!isFolder(host.disk, path)) host.disk.write(`${path}/${folderMarker}`, '');

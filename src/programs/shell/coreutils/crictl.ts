@@ -1,5 +1,4 @@
-// crictl: a node's sandboxes, containers and images, asked of the container runtime over its socket. Columns and words as cri-tools prints
-// them.
+// crictl: shows a node's sandboxes, containers and images through the runtime's socket, in the format of cri-tools.
 import type { Host } from '../../../kernel/host.ts';
 import { NetworkError } from '../../../kernel/network/network-error.ts';
 import type { Task } from '../../../kernel/task.ts';

@@ -13,7 +13,7 @@ const ip = simple('ip', (host, args) => {
     let problem: string | undefined = 'Operation not permitted';
     if (os !== undefined) problem = 'link'.startsWith(what) ? changeLink(host, verb, rest) : 'Operation not supported';
     if (problem === undefined) return 0;
-    // Containers have busybox's ip, which says its name; machines have iproute2's.
+    // busybox's ip (in containers) prefixes its errors with its name; iproute2's (on machines) does not.
     host.output.error(`${machine === undefined ? 'ip: ' : ''}RTNETLINK answers: ${problem}\n`);
     return 2;
   }

@@ -51,7 +51,10 @@ export function Goals({ state: { step, checks }, texts }: { readonly state: Step
   );
 }
 
-/** The cluster's time since the pager rang or the learner first acted, in steps with a long wait. A phone shows no other clock during a lesson. */
+/**
+ * The cluster's time since the pager rang or the learner first acted, in steps with a long wait. A phone shows no other clock during a
+ * lesson.
+ */
 function Elapsed() {
   const { t } = useTranslation('lesson');
   const startedMs = useLesson((state) => state.stepStartedMs);

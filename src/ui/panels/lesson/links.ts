@@ -1,4 +1,5 @@
-// Opens `#lesson=<id>`, `#lesson=today`, `#progress=<id>,<id>:<step>`, `#replay=…` and `#lesson-files=<packed files>`. All of them are untrusted.
+// Opens `#lesson=<id>`, `#lesson=today`, `#progress=<id>,<id>:<step>`, `#replay=…` and `#lesson-files=<packed files>`. All of them are
+// untrusted.
 import i18next from 'i18next';
 import { dayMs, incidentOfDay } from '../../../lesson/on-call.ts';
 import { pageUrl } from '../../store/address.ts';

@@ -1,4 +1,4 @@
-// ValidatingAdmissionPolicy: rules of the cluster's own, in CEL. A binding says where they hold and what a failure does: deny, warn, audit.
+// ValidatingAdmissionPolicy: custom rules in CEL. A binding selects the objects, and whether a failure denies, warns or is audited.
 import type { AdmissionPolicy, AdmissionPolicyBinding, PolicySpec } from '../../../../api/admissionregistration/types.ts';
 import { compileVariables, environmentOf } from '../../../../api/admissionregistration/environment.ts';
 import { evaluate, outOfBudget, runtimeCostBudget, type Budget, type Evaluated, type Program } from '../../../../api/cel/environment.ts';

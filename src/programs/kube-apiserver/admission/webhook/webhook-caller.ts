@@ -106,7 +106,7 @@ export class WebhookCaller {
           this.clients.delete(old);
           break;
         }
-      // Without a bundle the authorities of the system are trusted, of which there are none.
+      // Without a bundle only the system's CAs are trusted, and the simulation has none.
       const trust = caBundle === undefined ? [] : decodeCertificates(decodeBase64(caBundle) ?? '');
       client = new HttpClient(this.host, target, { family: 'data', tls: { trust }, serverName, dialTimeoutMs: 10_000 });
       this.clients.set(key, client);

@@ -1,5 +1,4 @@
-// VolumeBinding: a pod goes where its volumes can be reached, and where claims that wait for it find one or have one made. volumes.ts
-// knows which.
+// VolumeBinding: a node fits if it can reach the pod's volumes, and its unbound claims can be bound or provisioned there (volumes.ts).
 import { skip, type ClusterView, type Plugin, type Prepared, type Refusal } from '../../framework.ts';
 import type { NodeInfo } from '../../node-info.ts';
 import type { PodInfo } from '../../pod-info.ts';

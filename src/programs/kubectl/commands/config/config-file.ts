@@ -21,7 +21,7 @@ export function checkArgs(k: Kubectl, command: Command, fits: boolean): void {
   throw new CommandError(`Unexpected args: [${k.flags.args.join(' ')}]`);
 }
 
-/** The path of a file that is there; none is ''. */
+/** The path that a flag names, or '' if the flag is not set. The file must exist. */
 export function existing(k: Kubectl, field: string): string {
   const path = k.flags.string(field);
   if (path !== '' && k.host.disk.readText(absolute(k, path)) === undefined)

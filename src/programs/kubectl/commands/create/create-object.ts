@@ -28,7 +28,7 @@ export function configurationOf(object: Any): Any {
   return { ...object, metadata: { ...object.metadata, annotations } };
 }
 
-/** With --save-config, as `kubectl apply` would leave it. */
+/** Adds the last-applied annotation, for --save-config. */
 export function withLastApplied(object: Any): Any {
   const bare = configurationOf(object);
   return {
@@ -44,7 +44,7 @@ export function withoutResourceVersion(object: Any): Any {
     : { ...object, metadata: { ...object.metadata, resourceVersion: undefined } };
 }
 
-/** As withLastApplied, of an object that kubectl made of a Go type: its fields keep the type's order. */
+/** Like withLastApplied, for an object that kubectl builds from a Go type: the fields keep the type's order. */
 function withTypedLastApplied(object: Any): Any {
   const { kind, apiVersion, ...rest } = object;
   return {
@@ -64,7 +64,7 @@ export function* createAndPrint(k: Kubectl, ref: KindRef, object: Any, settings:
   const printer = new ResultPrinter(k, true);
   const mapping = Kubectl.mapping(ref.group, ref.version, ref.resource, ref.kind, ref.namespaced);
   const namespace = ref.namespaced ? (object.metadata?.namespace ?? k.namespace) : '';
-  // A namespace stands in the printed object only when one was asked for.
+  // The printed object has a namespace only if the user gave one.
   let body: Any = ref.namespaced && k.target.namespaceGiven ? { ...object, metadata: { ...object.metadata, namespace } } : object;
   if (k.flags.has('save-config') && k.flags.bool('save-config')) body = withTypedLastApplied(body);
   body = k.recorded(body);

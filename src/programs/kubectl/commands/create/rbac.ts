@@ -62,7 +62,7 @@ function* rulesOf(k: Kubectl): Task<Any[]> {
       mapping = yield* k.discovery.find(type);
     } catch (error) {
       if (!(error instanceof NoResourceMatch)) throw error;
-      // Said without the usual prefix here, and with the group that was asked for.
+      // kubectl prints this without the usual prefix, and names the requested group.
       const dot = type.indexOf('.');
       k.err(dot < 0 ? error.message : `${error.message} in group ${JSON.stringify(type.slice(dot + 1))}`);
       throw new SilentExit(1);

@@ -18,7 +18,7 @@ function containerNameOf(image: string): string {
   return name;
 }
 
-/** As containerNameOf; where a letter had to be replaced, with an ending that keeps it apart from others. */
+/** Like containerNameOf, but adds a suffix if a character had to be replaced. */
 function uniqueContainerName(k: Kubectl, image: string): string {
   const name = containerNameOf(image);
   return /[_.]/.test(name) ? `${name.replace(/[_.]/g, '-')}-${k.host.random.letters(5, 'bcdfghjklmnpqrstvwxz2456789')}` : name;
