@@ -1,4 +1,4 @@
-// How a packet goes from a pod or machine to an address or a Service's name: looked up now, with the same rules that carry real packets.
+// Computes a packet's current path from a pod or machine to an address or Service name, by the rules that route real packets.
 import type { PathHop, Random } from '../kernel/host.ts';
 import type { SimWorld } from '../kernel/create-world.ts';
 import { createRandom } from '../kernel/random.ts';

@@ -153,7 +153,7 @@ export type Control =
    * leaves the story, and the cluster goes on.
    */
   | { readonly control: 'tell'; readonly root: EventId | undefined; readonly step?: number }
-  /** To the next step of the story that is told, and holds there; after the last one, to its end. */
+  /** Runs to the story's next step and pauses there. After the last step, runs to the story's end. */
   | { readonly control: 'next-step' }
   | { readonly control: 'previous-step' }
   /** Until the next message of this family leaves (and whatever leaves with it), then pauses: it can be read, delayed or dropped. */
@@ -246,7 +246,7 @@ export interface Frame {
   readonly seq: number;
   /** The moment shown. */
   readonly nowMs: number;
-  /** Where the run has got to (>= nowMs when scrubbed back). */
+  /** The latest time that the run has reached. It is later than `nowMs` while the past is shown. */
   readonly endMs: number;
   readonly playing: boolean;
   readonly speed: number;
@@ -257,7 +257,7 @@ export interface Frame {
   /** Set in the frame that ends "Skip the wait": the virtual time that was skipped. */
   readonly skippedMs?: number | undefined;
   readonly moments: readonly Moment[];
-  /** The story that is told, when it or its place has changed since the last frame; null: none any more. */
+  /** The current story, if it or its step has changed since the last frame; null if the story was left. */
   readonly story?: ShownStory | null;
 }
 

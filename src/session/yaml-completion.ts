@@ -10,7 +10,7 @@ export interface Offer {
 
 interface Line {
   readonly indent: number;
-  /** Column where the key stands: behind the dashes. */
+  /** The key's column, after any list dashes. */
   readonly keyColumn: number;
   readonly key: string;
   readonly isItem: boolean;

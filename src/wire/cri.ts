@@ -78,7 +78,7 @@ export interface ContainerConfig {
 export interface ExpectedProgram {
   /** The program runs to completion, as in a Job or an init container. */
   readonly ends: boolean;
-  /** Where it listens, as its declared ports and its probes say. */
+  /** The ports to listen on, from the container's declared ports and probes. */
   readonly ports: readonly { readonly port: number; readonly isSecure?: true }[];
   /** No other container shares its network namespace, so it may listen on the usual ports. */
   readonly isAlone: boolean;
@@ -137,7 +137,7 @@ export interface LogRecord {
   readonly partial?: true;
 }
 
-/** As the container wrote it. */
+/** The text that the container wrote, with its newline. */
 export const logText = (record: LogRecord): string => (record.partial === true ? record.text : `${record.text}\n`);
 
 /** Method -> [request, response]. Errors are HTTP status 500 with body RpcError. */

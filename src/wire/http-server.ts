@@ -137,7 +137,7 @@ function* answerTyped(host: Host, handler: Handler, request: HttpRequest, peer: 
   }
 }
 
-/** As net/http recovers from a panic in a handler; the message says where. */
+/** Turns an exception in a handler into a response, as net/http recovers from a panic. */
 function recover(host: Host, peer: Peer, error: unknown): HttpResponse {
   if (error instanceof AssertionFailure) throw error;
   host.output.error(`http: panic serving ${peer.remote}: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`);

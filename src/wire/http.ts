@@ -1,6 +1,5 @@
-// HTTP as the programs speak it: many requests at once on one connection, as HTTP/2 does. Bodies are values, not bytes: JSON objects that
-// are never changed after sending, or strings for anything else. Both ends' helpers (call, serve) live in http-client.ts and
-// http-server.ts.
+// The types of simulated HTTP. As in HTTP/2, one connection carries many requests at once. Bodies are immutable JSON values or strings,
+// not bytes. http-client.ts and http-server.ts implement the two ends.
 
 export interface HttpRequest {
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE' | 'HEAD' | 'OPTIONS';

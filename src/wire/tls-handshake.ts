@@ -229,7 +229,7 @@ export const decodePrivateKey = (text: string): string | undefined =>
 export const encodePublicKey = (publicKey: string): string => encodePem('PUBLIC KEY', { publicKey });
 export const decodePublicKey = (text: string): string | undefined => decodePem<{ publicKey: string }>('PUBLIC KEY', text)[0]?.publicKey;
 
-/** Reads `certFile` and `keyFile` from the disk. Throws a plain Error as Go's tls.LoadX509KeyPair says it. */
+/** Reads `certFile` and `keyFile` from the disk. Throws a plain Error with the message of Go's tls.LoadX509KeyPair. */
 export function loadKeyPair(host: Pick<Host, 'disk'>, certFile: string, keyFile: string): KeyPair {
   const certificate = decodeCertificates(readFile(host, certFile))[0];
   if (certificate === undefined) throw new Error('tls: failed to find any PEM data in certificate input');

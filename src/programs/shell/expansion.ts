@@ -213,7 +213,7 @@ function stripSuffix(text: string, pattern: string, longest: boolean): string {
   return text;
 }
 
-/** A word that stands for more words than this is refused, as bash does when its memory ends. */
+/** Limits how many words one word may expand to. Beyond it, the shell prints bash's out-of-memory error. */
 const maxWords = 50_000;
 function checkWordLimit(count: number): void {
   if (count > maxWords) throw new ExpansionError(`brace expansion: failed to allocate memory for ${count} elements`);

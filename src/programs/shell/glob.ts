@@ -1,6 +1,6 @@
 // Shell patterns: * ? [a-z].
 
-/** A regular expression for one pattern; characters in `literal` places stand for themselves. */
+/** A regular expression for one pattern. The characters at the indexes in `literal` are not wildcards. */
 export function globToRegExp(pattern: string, literal: ReadonlySet<number> = new Set()): RegExp {
   let out = '';
   for (let i = 0; i < pattern.length; i++) {

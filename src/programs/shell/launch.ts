@@ -34,7 +34,7 @@ export function* runProgram(
     }
     const held = programOfImage(shell, program);
     if (held !== undefined) return yield* runProcess(shell, { program: held, args, argv0: word, env }, streams);
-    // The test image's own binary stands at its root.
+    // The test image has its binary in the root folder.
     if (/^\/agnhost(-2)?$/.test(path)) return yield* runProcess(shell, { program, args, env }, streams);
     if (!/^\/(usr\/)?(local\/)?s?bin\//.test(path)) {
       const folder = isFolder(disk, path);

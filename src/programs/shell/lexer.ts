@@ -29,12 +29,12 @@ export class Lexer {
     this.position = position;
   }
 
-  /** Where the next token is looked for: behind those that were taken. */
+  /** The position after the tokens taken so far. */
   get at(): number {
     return this.position;
   }
 
-  /** Puts another text in the place of a token that was looked at; reading goes on at its beginning. */
+  /** Replaces a peeked token with `text`, and continues at the start of that text. */
   replace({ at, end }: { readonly at: number; readonly end: number }, text: string): void {
     this.text = this.text.slice(0, at) + text + this.text.slice(end);
     this.position = at;

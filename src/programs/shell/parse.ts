@@ -268,7 +268,7 @@ class Parser {
         quoted,
         fill: (word) => (found[index] = { fd: operator.fd ?? 0, operator: '<<', target: word }),
       });
-      // The body stands after this line: it is read when the newline is.
+      // The body follows this line; the lexer reads it at the newline.
       return;
     }
     if (operator.text === '&>') {

@@ -59,7 +59,7 @@ function openForWriting(
   if (path === '/dev/null') return discard;
   if (path === '/dev/stdout') return (text) => streams.out(text);
   if (path === '/dev/stderr') return (text) => streams.err(text);
-  // busybox's shell says what it could not do, bash only why.
+  // busybox's shell names the failed operation; bash prints only the reason.
   const isBash = name.includes('bash');
   const refuse = (why: string): undefined => void streams.err(`${name}: ${isBash ? '' : "can't create "}${shown}: ${why}\n`);
   if (!isFile(disk, path) && isFolder(disk, path)) return refuse('Is a directory');

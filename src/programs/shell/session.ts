@@ -1,4 +1,4 @@
-// The shell that a person types into. It receives what a terminal sends (lines, ^D, ^C) and says by events when a line is done.
+// The interactive shell. It receives a terminal's input (lines, ^D, ^C) and emits an event when a line is done.
 import type { Host, Mailbox, Program } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
 import { applets } from './applets.ts';

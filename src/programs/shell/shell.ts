@@ -132,7 +132,7 @@ export class Shell {
     return yield* this.runList(list, streams);
   }
 
-  /** As a process's main: exit, return and stray break end it. */
+  /** Runs the text as a whole process: `exit`, `return` and a stray `break` end it. */
   *runMain(text: string, streams: Streams): Task<ExitCode> {
     try {
       yield* this.runText(text, streams);

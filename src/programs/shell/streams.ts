@@ -1,4 +1,4 @@
-// Where a command's three streams go.
+// A command's standard input, output and error.
 import type { Mailbox } from '../../kernel/host.ts';
 
 export interface Streams {

@@ -22,7 +22,7 @@ export interface Stored {
   readonly metadata?: StoredMeta;
 }
 
-/** Where an object lives, told from its etcd key. */
+/** The parts of an object's etcd key. */
 export interface KeyParts {
   readonly group: string;
   readonly resource: string;
@@ -30,7 +30,7 @@ export interface KeyParts {
   readonly name: string;
 }
 
-/** Resources whose key does not say their name. */
+/** Resources that have another name in etcd keys. */
 const renamed: Readonly<Record<string, string>> = {
   minions: 'nodes',
   'services/specs': 'services',

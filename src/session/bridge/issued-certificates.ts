@@ -43,7 +43,7 @@ export class IssuedCertificates {
     });
   }
 
-  /** The fact (PEM) that a certificate stands for; undefined when this proxy has not issued it for one. */
+  /** The simulated certificate (PEM) embedded in a real one; undefined if this proxy did not issue it. */
   factOf(certificate: X509Certificate): string | undefined {
     if (!certificate.verify(this.authorityKey)) return undefined;
     const [whole] = readDer([...certificate.raw]) ?? [];

@@ -1,7 +1,7 @@
 // Sends the proxy's own errors as API Status objects.
 import type { ServerResponse } from 'node:http';
 
-/** `connection`: keep-alive when the client is still sending, and would not hear an answer on a connection that is closed. */
+/** Pass `connection` as keep-alive while the client is still sending; it would miss the response on a closed connection. */
 export function sendStatus(
   outgoing: ServerResponse,
   code: number,

@@ -25,7 +25,9 @@ const normalise = (() => {
   return new Function(`${body}; return normalise;`)() as (text: string) => string;
 })();
 
-/** Steps that cannot match here, `file command`: rows of docs/conformance-notes.md that do not speak of the other runner's masking. */
+/**
+ * Steps that cannot match here, as `file command`: the rows of docs/conformance-notes.md that are not about the other runner's masking.
+ */
 const explained = new Set(
   [...readFileSync('docs/conformance-notes.md', 'utf8').matchAll(/^\| (\S+\.transcript) \| `([^\n]*?)` \| .* \|$/gm)].map(
     ([, file, command]) => `${file} ${command}`,

@@ -12,7 +12,8 @@ export function kyaml(value: unknown, indent: string, sorted = true): string {
     const keys = Object.keys(map).filter((key) => map[key] !== undefined);
     if (sorted) keys.sort();
     if (keys.length === 0) return '{}';
-    return `{\n${keys.map((key) => `${inner}${isBare(key) ? key : oneLine(key)}: ${kyaml(map[key], inner, sorted)},\n`).join('')}${indent}}`;
+    const entries = keys.map((key) => `${inner}${isBare(key) ? key : oneLine(key)}: ${kyaml(map[key], inner, sorted)},\n`);
+    return `{\n${entries.join('')}${indent}}`;
   }
   if (typeof value === 'string') return value.includes('\n') ? manyLines(value, inner) : oneLine(value);
   return value === undefined ? 'null' : JSON.stringify(value);

@@ -1,4 +1,4 @@
-// netstat ss: which ports are open here, and who is connected.
+// netstat and ss: list the open ports and connections.
 import type { Program, SocketStatus } from '../../../kernel/host.ts';
 import { simple } from './applet.ts';
 
