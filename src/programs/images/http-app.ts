@@ -7,7 +7,7 @@ import { serveHttp } from '../../wire/http-server.ts';
 import { issueCertificate } from '../../wire/tls-handshake.ts';
 import type { KeyPair } from '../../wire/tls.ts';
 
-export type Answer = (request: HttpRequest, remote: string) => HttpResponse;
+export type Answer = (request: HttpRequest, remote: string, port: number) => HttpResponse | Task<HttpResponse>;
 
 export interface AppPort {
   readonly port: number;
@@ -38,7 +38,8 @@ export function* serveApp(
           function* (request, peer) {
             host.usage.cpuMs += 0.2;
             if (work !== undefined) yield* work();
-            const response = answer(request, peer.remote);
+            const reply = answer(request, peer.remote, port);
+            const response = 'status' in reply ? reply : yield* reply;
             log(request, response, peer.remote);
             return response;
           },

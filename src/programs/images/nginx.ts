@@ -1,11 +1,28 @@
-// nginx as its official image behaves by default: one server on port 80, files below /usr/share/nginx/html, an access log on standard
-// output.
+// nginx as in its official image. Of its configuration it obeys listen, server_name, location, root, index, try_files, return, proxy_pass
+// and upstream, and it ignores the other directives.
 import { formatTime } from '../../api/meta/time.ts';
 import type { Host, Program } from '../../kernel/host.ts';
 import type { HttpRequest, HttpResponse } from '../../wire/http.ts';
 import { serveApp } from './http-app.ts';
+import { NetworkError } from '../../kernel/network/network-error.ts';
+import type { Task } from '../../kernel/task.ts';
+import { DnsError, resolve } from '../../wire/dns-resolver.ts';
+import { HttpClient } from '../../wire/http-client.ts';
+import { formatReason } from '../../wire/http-text.ts';
+import {
+  type Directive,
+  documentRoot,
+  findLocation,
+  findServer,
+  mainFile,
+  named,
+  NginxError,
+  portsOf,
+  readHttpBlock,
+} from './nginx-config.ts';
 
-const documentRoot = '/usr/share/nginx/html';
+/** `nginx -s reload` leaves the new configuration here for the running server. The ports stay as they are. */
+const reloadFile = '/run/nginx.reload';
 
 const welcome = `<!DOCTYPE html>
 <html>
@@ -18,39 +35,133 @@ const welcome = `<!DOCTYPE html>
 </html>
 `;
 
+interface Config {
+  readonly http: readonly Directive[];
+  /** The host of each proxy_pass -> its `ip:port`s. Like nginx, we resolve them only once. */
+  readonly upstreams: readonly (readonly [name: string, addresses: readonly string[]])[];
+}
+
+const versionOf = (host: Host): string => host.env['NGINX_VERSION'] ?? '1.29.3';
+
 export const nginx: Program = {
   name: 'nginx',
-  *main(host) {
-    const version = host.env['NGINX_VERSION'] ?? '1.29.3';
-    host.usage.memoryBytes = 6 * 1024 * 1024;
-    host.output.write('/docker-entrypoint.sh: Configuration complete; ready for start up\n');
-    const ports = configuredPorts(host);
-    const code = yield* serveApp(
-      host,
-      ports,
-      (request) => answer(host, request, version),
-      (request, response, remote) => host.output.write(accessLine(host, request, response, remote)),
-    );
-    return code;
+  *main(host, args) {
+    const say = (text: string, code = 0): number => {
+      host.output.error(`${text}\n`);
+      return code;
+    };
+    if (args.includes('-v') || args.includes('-V')) return say(`nginx version: nginx/${versionOf(host)}`);
+    const file = args.find((_, at) => args[at - 1] === '-c') ?? mainFile;
+    try {
+      const config = yield* loadConfig(host, file);
+      if (args.includes('-t')) return say(`nginx: configuration file ${file} test is successful`);
+      if (!args.includes('-s')) return yield* serve(host, config);
+      // `-s quit` is common in preStop hooks. The SIGTERM that follows the hook ends the server.
+      if (args.includes('reload')) host.disk.write(reloadFile, config);
+      return 0;
+    } catch (error) {
+      if (!(error instanceof NginxError)) throw error;
+      return say(`nginx: [emerg] ${error.message}`, 1);
+    }
   },
 };
 
-function configuredPorts(host: Host): readonly number[] {
-  const conf = host.disk.readText('/etc/nginx/conf.d/default.conf') ?? host.disk.readText('/etc/nginx/nginx.conf') ?? '';
-  const found = [...conf.matchAll(/\blisten\s+(?:[\d.]+:)?(\d+)/g)].map((match) => Number(match[1]));
-  return found.length > 0 ? [...new Set(found)] : [80];
+const splitTarget = (url = '') => /^http:\/\/([^/$]+)(\/[^$]*)?/.exec(url)?.slice(1) ?? [];
+
+function* loadConfig(host: Host, file: string): Task<Config> {
+  const http = readHttpBlock(host.disk, file);
+  const locations = named(http, 'server').flatMap(({ block }) => named(block, 'location'));
+  const upstreams: [string, string[]][] = [];
+  for (const name of new Set(locations.flatMap(({ block }) => splitTarget(named(block, 'proxy_pass')[0]?.args[0])[0] ?? []))) {
+    const group = named(http, 'upstream').find(({ args }) => args[0] === name);
+    const addresses: string[] = [];
+    for (const server of group === undefined ? [name] : named(group.block, 'server').map(({ args }) => args[0] ?? '')) {
+      const [hostname = '', port = '80'] = server.split(':');
+      try {
+        addresses.push(...(yield* resolve(host, hostname)).map((address) => `${address}:${port}`));
+      } catch (error) {
+        throw error instanceof DnsError ? new NginxError(`host not found in upstream "${hostname}"`) : error;
+      }
+    }
+    upstreams.push([name, addresses]);
+  }
+  return { http, upstreams };
 }
 
-function answer(host: Host, request: HttpRequest, version: string): HttpResponse {
-  const headers = { server: `nginx/${version}`, 'content-type': 'text/html' };
-  if (request.method !== 'GET' && request.method !== 'HEAD') return { status: 405, headers, body: errorPage(405, 'Not Allowed', version) };
-  const file = request.path.endsWith('/') ? `${request.path}index.html` : request.path;
-  const text = host.disk.readText(documentRoot + file);
-  if (text !== undefined) return { status: 200, headers, body: text };
-  // A volume mounted over the document root hides the page that the image brings.
-  const isMounted = host.disk.exists(documentRoot);
-  if (file === '/index.html' && !isMounted) return { status: 200, headers, body: welcome };
-  return { status: 404, headers, body: errorPage(404, 'Not Found', version) };
+function serve(host: Host, config: Config): Task<number> {
+  host.usage.memoryBytes = 6 * 1024 * 1024;
+  host.output.write('/docker-entrypoint.sh: Configuration complete; ready for start up\n');
+  let turn = 0;
+  return serveApp(
+    host,
+    [...new Set(named(config.http, 'server').flatMap(portsOf))],
+    (request, _remote, port) => answer(host, (host.disk.read(reloadFile) as Config | undefined) ?? config, request, port, turn++),
+    (request, response, remote) => host.output.write(accessLine(host, request, response, remote)),
+  );
+}
+
+function respond(host: Host, status: number, body?: string, more: HttpResponse['headers'] = {}): HttpResponse {
+  const headers = { server: `nginx/${versionOf(host)}`, 'content-type': 'text/html', ...more };
+  const reason = status === 405 ? 'Not Allowed' : formatReason(status);
+  return { status, headers, body: body ?? (status < 300 ? '' : errorPage(status, reason, versionOf(host))) };
+}
+
+function answer(
+  host: Host,
+  { http, upstreams }: Config,
+  request: HttpRequest,
+  port: number,
+  turn: number,
+): HttpResponse | Task<HttpResponse> {
+  const hostname = (request.headers['host'] ?? '').replace(/:\d+$/, '');
+  const server = findServer(http, port, hostname)?.block ?? [];
+  const location = findLocation(server, request.path);
+  const inherited = [...(location?.block ?? []), ...server, ...http];
+  const setting = (name: string) => named(inherited, name)[0]?.args;
+  const fill = (text: string): string =>
+    text
+      .replace(/\$(request_)?uri\b/g, () => request.path)
+      .replace(/\$hostname\b/g, host.hostname)
+      .replace(/\$host\b/g, () => hostname);
+  const [code, text] = setting('return')?.map(fill) ?? [];
+  if (code !== undefined) {
+    const status = Number(code) || 302;
+    return status >= 300 && status < 400 ? respond(host, status, undefined, { location: text ?? code }) : respond(host, status, text);
+  }
+  if (setting('proxy_pass') !== undefined) {
+    const [target, prefix] = splitTarget(setting('proxy_pass')?.[0]);
+    const addresses = upstreams.find(([name]) => name === target)?.[1] ?? [];
+    const path = prefix === undefined ? request.path : prefix + request.path.slice(location?.args.at(-1)?.length);
+    return proxy(host, addresses[turn % addresses.length], { ...request, path });
+  }
+  if (request.method !== 'GET' && request.method !== 'HEAD') return respond(host, 405);
+  const root = (setting('root')?.[0] ?? '/etc/nginx/html').replace(/\/$/, '');
+  const indexes = setting('index') ?? ['index.html'];
+  const paths = (setting('try_files')?.map(fill) ?? [request.path]).flatMap((path) =>
+    path.endsWith('/') ? indexes.map((name) => path + name) : path,
+  );
+  for (const path of paths) {
+    const content = host.disk.readText(root + path);
+    if (content !== undefined) return respond(host, 200, content);
+    // A volume mounted over the document root hides the page that the image brings.
+    if (root + path === `${documentRoot}/index.html` && !host.disk.exists(documentRoot)) return respond(host, 200, welcome);
+  }
+  return respond(host, 404);
+}
+
+function* proxy(host: Host, address: string | undefined, request: HttpRequest): Task<HttpResponse> {
+  // A proxy that leads back to itself runs out of connections in real life. Here a count ends the loop.
+  const hops = Number(request.headers['max-forwards'] ?? 20);
+  if (address === undefined || !(hops > 0)) return respond(host, 502);
+  const client = new HttpClient(host, address, { family: 'data', timeoutMs: 60_000, dialTimeoutMs: 60_000 });
+  try {
+    return yield* client.call({ ...request, headers: { ...request.headers, 'max-forwards': `${Math.min(hops, 20) - 1}` } });
+  } catch (error) {
+    if (!(error instanceof NetworkError)) throw error;
+    return respond(host, error.code === 'ETIMEDOUT' ? 504 : 502);
+  } finally {
+    client.close();
+  }
 }
 
 function errorPage(status: number, text: string, version: string): string {
