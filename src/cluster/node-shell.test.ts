@@ -72,6 +72,7 @@ describe("a node's tools", () => {
     shell('ssh w1-k8s systemctl stop kubelet');
     expect(shell('ssh w1-k8s systemctl status kubelet')).toContain('Active: inactive (dead)');
     expect(shell('ssh w1-k8s journalctl -u kubelet -n 1')).toMatch(/ w1-k8s systemd\[1\]: Stopped kubelet\.service\.\n$/);
+    expect(shell('ssh w1-k8s journalctl --unit kubelet --since -5s')).toMatch(/^.*Stopped kubelet.*\n$/);
     shell('ssh w1-k8s systemctl start kubelet');
     expect(shell('ssh w1-k8s journalctl -u kubelet')).toContain('"Successfully registered node" node="w1-k8s"');
   });

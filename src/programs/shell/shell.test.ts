@@ -50,6 +50,8 @@ describe.each([true, false])('sh (may spawn: %s)', (privileged) => {
     ['seq 9 | grep -A1 -e 2 -e 7', '2\n3\n--\n7\n8\n'],
     ['openssl req -x509 -keyout k -out c -subj /CN=a && openssl x509 -in c -noout -subject', 'subject=CN=a\n'],
     ['echo nameserver 192.168.1.99 > /etc/resolv.conf; curl -m 2 web || true', '!curl: (28) Resolving timed out after 2000 milliseconds\n'],
+    ['curl -s -w %{http_code} localhost:81; echo " $?"', '000 7\n'],
+    ['wget -q --timeout 2 localhost:81 2>&1 | grep -c refused', '1\n'],
     ['sleep 1 & wait; echo done', 'done\n'],
     ['nope; echo $?', '!sh: nope: not found\n127\n'],
     ['ls /nothing 2>/dev/null || echo gone', 'gone\n'],

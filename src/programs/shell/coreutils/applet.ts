@@ -70,8 +70,8 @@ export interface Options {
   readonly operands: readonly string[];
 }
 
-/** getopt: letters followed by `:` take a value; long options are kept whole. */
-export function getopt(args: readonly string[], letters: string): Options {
+/** getopt: letters followed by `:` take a value. Long options take one after `=`, and those in `valued` also as the next word. */
+export function getopt(args: readonly string[], letters: string, valued: readonly string[] = []): Options {
   const flags = new Set<string>();
   const values = new Map<string, string>();
   const lists = new Map<string, readonly string[]>();
@@ -85,6 +85,7 @@ export function getopt(args: readonly string[], letters: string): Options {
     if (arg.startsWith('--')) {
       const equals = arg.indexOf('=');
       if (equals > 0) values.set(arg.slice(2, equals), arg.slice(equals + 1));
+      else if (valued.includes(arg.slice(2))) values.set(arg.slice(2), args[++i] ?? '');
       flags.add(equals > 0 ? arg.slice(2, equals) : arg.slice(2));
     } else if (arg.startsWith('-') && arg !== '-') {
       for (let k = 1; k < arg.length; k++) {

@@ -9,24 +9,16 @@ import { applet, getopt, type Options } from './applet.ts';
 import { installedRuntime } from '../../../wire/runtimes.ts';
 import { age, type CallRuntime, runtimeCaller, newestFirst, printLog, RuntimeError, size, table } from '../../../client/runtime-cli.ts';
 
-/** `--name web` as `--name=web`. */
-function joinValues(args: readonly string[]): readonly string[] {
-  const takeValue = new Set(['--name', '--tail', '--timeout', '--output']);
-  return args.flatMap((arg, index) => {
-    if (takeValue.has(args[index - 1] ?? '')) return [];
-    return takeValue.has(arg) ? `${arg}=${args[index + 1] ?? ''}` : arg;
-  });
-}
-
 const shortId = (id: string): string => id.replace(/^sha256:/, '').slice(0, 13);
 
 export const crictl = applet('crictl', function* (host, args) {
-  const { criSocket } = installedRuntime(host.disk);
+  const { operands, ...options } = getopt(args, 'o:n:p:r:t:', ['name', 'tail', 'timeout', 'output', 'runtime-endpoint']);
+  const endpoint = options.values.get('runtime-endpoint') ?? options.values.get('r');
+  const criSocket = endpoint?.replace('://', ':') ?? installedRuntime(host.disk).criSocket;
   if (osOf(host) === undefined) {
     host.output.error(`FATA[0000] validate service connection: ${criSocket}: no such file or directory\n`);
     return 1;
   }
-  const { operands, ...options } = getopt(joinValues(args), 'o:n:p:r:t:');
   const [verb = '', ...rest] = operands;
   const http = new HttpClient(host, criSocket, { family: 'runtime' });
   const ask = runtimeCaller(http);
@@ -105,9 +97,9 @@ function* listContainers(host: Host, ask: CallRuntime, { flags, values }: Option
   return 0;
 }
 
-function* listSandboxes(host: Host, ask: CallRuntime, { flags }: Options): Task<number> {
+function* listSandboxes(host: Host, ask: CallRuntime, { flags, values }: Options): Task<number> {
   const { items } = yield* ask('RuntimeService/ListPodSandbox', {});
-  const shown = [...items].sort(newestFirst);
+  const shown = items.filter(({ metadata }) => metadata.name.includes(values.get('name') ?? '')).sort(newestFirst);
   if (flags.has('q')) for (const { id } of shown) host.output.write(`${id}\n`);
   else
     table(host, [

@@ -135,12 +135,16 @@ export const curl = applet('curl', function* (host, args) {
   const connectMs = Number(values.get('--connect-timeout')?.[0]) * 1000 || 130_000;
   const totalMs = Number(values.get('m')?.[0]) * 1000 || undefined;
   const silent = flags.has('s') && !flags.has('S');
+  const startedMs = host.clock.nowMs();
+  let fetched: Fetched | undefined;
+  const writeOut = (): void => {
+    for (const format of values.get('w') ?? []) host.output.write(fillWriteOut(format, target, fetched, host.clock.nowMs() - startedMs));
+  };
   const fail = (code: number, text: string): number => {
     if (!silent) host.output.error(`curl: (${code}) ${text}\n`);
+    writeOut();
     return code;
   };
-  const startedMs = host.clock.nowMs();
-  let fetched: Fetched;
   for (let hops = 0; ; hops++) {
     const prefix = `${url.host}:${url.port}:`;
     const address = values
@@ -162,7 +166,7 @@ export const curl = applet('curl', function* (host, args) {
     } catch (error) {
       return curlFailure(error, url, Math.round(host.clock.nowMs() - startedMs), fail);
     }
-    const location = fetched.response.headers['location'];
+    const location: string | undefined = fetched.response.headers['location'];
     if (!flags.has('L') || location === undefined || fetched.response.status < 300 || fetched.response.status >= 400 || hops > 20) break;
     url = parseUrl(location.startsWith('/') ? `${url.secure ? 'https' : 'http'}://${url.host}:${url.port}${location}` : location) ?? url;
   }
@@ -178,31 +182,28 @@ export const curl = applet('curl', function* (host, args) {
   let text = flags.has('I') ? head : (flags.has('i') ? head : '') + formatBody(response.body);
   if (flags.has('I')) text = head;
   const file = values.get('o')?.[0];
-  if (file === undefined) host.output.write(text.replaceAll('\r', ''));
+  if (file === undefined || file === '-') host.output.write(text.replaceAll('\r', ''));
   else if (file !== '/dev/null') host.disk.write(absolutePath(host, file), text);
-  const format = values.get('w')?.[0];
-  if (format !== undefined) {
-    const seconds = ((host.clock.nowMs() - startedMs) / 1000).toFixed(6);
-    host.output.write(
-      format
-        .replace(
-          /%\{(\w+)\}/g,
-          (_, name: string) =>
-            ({
-              http_code: String(response.status).padStart(3, '0'),
-              response_code: String(response.status),
-              time_total: seconds,
-              remote_ip: fetched.address,
-              size_download: String(formatBody(response.body).length),
-              url_effective: target,
-            })[name] ?? '',
-        )
-        .replace(/\\n/g, '\n')
-        .replace(/\\t/g, '\t'),
-    );
-  }
+  writeOut();
   return 0;
 });
+
+/** The text of `-w`. Without a response the status is 000. */
+function fillWriteOut(format: string, url: string, fetched: Fetched | undefined, tookMs: number): string {
+  const status = String(fetched?.response.status ?? '000');
+  const variables = new Map([
+    ['http_code', status],
+    ['response_code', status],
+    ['time_total', (tookMs / 1000).toFixed(6)],
+    ['remote_ip', fetched?.address ?? ''],
+    ['size_download', String(formatBody(fetched?.response.body).length)],
+    ['url_effective', url],
+  ]);
+  return format
+    .replace(/%\{(\w+)\}/g, (_, name: string) => variables.get(name) ?? '')
+    .replaceAll('\\n', '\n')
+    .replaceAll('\\t', '\t');
+}
 
 function curlOptions(args: readonly string[]): { flags: Set<string>; values: Map<string, string[]>; operands: string[] } {
   const flags = new Set<string>();
@@ -266,7 +267,8 @@ function curlFailure(error: unknown, url: Url, elapsedMs: number, fail: (code: n
 }
 
 export const wget = applet('wget', function* (host, args) {
-  const { flags, values, operands } = getopt(args, 'O:T:t:');
+  const { flags, values, operands } = getopt(args, 'O:T:t:', ['timeout', 'tries', 'header', 'post-data']);
+  const [, header, value = ''] = /^([^:]+):\s*(.*)/.exec(values.get('header') ?? '') ?? [];
   const target = operands[0];
   const url = target === undefined ? undefined : parseUrl(target);
   if (url === undefined || target === undefined) {
@@ -285,7 +287,7 @@ export const wget = applet('wget', function* (host, args) {
       url,
       {
         method: flags.has('spider') ? 'HEAD' : bodyMethod,
-        headers: { 'user-agent': 'Wget' },
+        headers: { 'user-agent': 'Wget', ...(header === undefined ? {} : { [header.toLowerCase()]: value }) },
         ...(values.has('post-data') ? { body: values.get('post-data') as string } : {}),
       },
       { connectMs: timeoutMs, totalMs: timeoutMs, address },

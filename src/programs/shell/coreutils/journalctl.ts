@@ -3,6 +3,7 @@ import type { Host, JournalLine } from '../../../kernel/host.ts';
 import { osOf } from '../shell.ts';
 import { applet, getopt } from './applet.ts';
 import { formatDate } from './system-tools.ts';
+import { parseDurationMs } from '../../../client/flags.ts';
 
 /** `Jan 01 00:00:07 w1-k8s kubelet[103]: ...` */
 export function journalText(host: Host, lines: readonly JournalLine[]): string {
@@ -17,10 +18,16 @@ export const journalctl = applet('journalctl', function* (host, args) {
     host.output.error('No journal files were found.\n');
     return 1;
   }
-  const { flags, values } = getopt(args, 'u:n:p:o:');
+  const { flags, values } = getopt(args, 'u:n:p:o:', ['unit', 'lines', 'since']);
   const unit = (values.get('u') ?? values.get('unit'))?.replace(/\.service$/, '');
   const isFollowing = flags.has('f') || flags.has('follow');
-  const wanted = (line: JournalLine): boolean => unit === undefined || line.unit === unit;
+  const [, amount, letter] = /^-?(\d+) ?([smh])[a-z]*(?: ago)?$/.exec(values.get('since') ?? '') ?? [];
+  if (values.has('since') && amount === undefined) {
+    host.output.error('In Terrarium --since takes a relative time, such as "5 min ago".\n');
+    return 1;
+  }
+  const sinceMs = host.clock.wallMs() - (parseDurationMs(`${amount}${letter}`) ?? Infinity);
+  const wanted = (line: JournalLine): boolean => (unit === undefined || line.unit === unit) && line.wallMs >= sinceMs;
   const last = values.get('n') ?? values.get('lines');
   const lines = os.journal().filter(wanted);
   const shown = lines.slice(-Number(last ?? (isFollowing ? 10 : lines.length)) || lines.length);

@@ -142,20 +142,14 @@ const uname = simple('uname', (host, args) => {
   return 0;
 });
 
-const free = simple('free', (host) => {
+const free = simple('free', (host, args) => {
   const os = osOf(host);
-  const total = Math.floor((os?.memoryBytes ?? 0) / 1024);
-  const used =
-    os === undefined
-      ? 0
-      : Math.floor(
-          os.processes().reduce((sum, each) => sum + (each.state === 'exited' ? 0 : (os.process(each.pid)?.usage.memoryBytes ?? 0)), 0) /
-            1024,
-        );
-  const freeCell = String(Math.max(0, total - used)).padStart(11);
-  host.output.write(
-    `              total        used        free\nMem:    ${String(total).padStart(11)} ${String(used).padStart(11)} ${freeCell}\n`,
-  );
+  const total = os?.memoryBytes ?? 0;
+  const used = (os?.processes() ?? []).reduce((sum, { pid }) => sum + (os?.process(pid)?.usage.memoryBytes ?? 0), 0);
+  const { flags } = getopt(args, '');
+  const unit = flags.has('m') || flags.has('h') ? 1 << 20 : 1024;
+  const cells = [total, used, Math.max(0, total - used)].map((bytes) => `${Math.floor(bytes / unit)}${flags.has('h') ? 'Mi' : ''}`);
+  host.output.write(`              total        used        free\nMem:   ${cells.map((cell) => cell.padStart(12)).join('')}\n`);
   return 0;
 });
 
