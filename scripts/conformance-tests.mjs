@@ -68,6 +68,7 @@ const counterparts = {
     'service status lifecycle',
     'listing all namespaces',
   ],
+  'Services: from ExternalName to a NodePort': ['from ExternalName to NodePort', 'serve multiport endpoints'],
   'Services: the API operations': ['delete a collection of services'],
 };
 

@@ -43,6 +43,9 @@ for (const section of page.split('\n## Cluster ').slice(1)) {
 }
 
 it.skipIf(!existsSync(mission))('each note has as many rows as statements (skipped without ../shared)', () => {
-  const notesOf = (text: string) => rowsOf(text).map(([note]) => note).sort();
+  const notesOf = (text: string) =>
+    rowsOf(text)
+      .map(([note]) => note)
+      .sort();
   expect(notesOf(page)).toEqual(notesOf(readFileSync(mission, 'utf8')));
 });

@@ -139,3 +139,23 @@ it('OpenAPI v3 has no empty list or map that Go would drop in a round trip', () 
     expect(text.match(/"\w+":\[\]|"(properties|content|schemas)":\{\}/g), path).toBeNull();
   }
 });
+
+it('a pod that claims a device does not run without one', () => {
+  bench.create(podOf('gpu', { main: {} }, { resourceClaims: [{ name: 'gpu', resourceClaimName: 'gpu' }] }));
+  laptop.until('kubectl describe pod gpu', /Pending[^]*3 cannot allocate all claims/, 5);
+});
+
+it('Services: from ExternalName to a NodePort with two named ports', () => {
+  laptop.sh('kubectl create service externalname multi --external-name=example.com');
+  const ports = ['a', 'b'].map((name, at) => ({ name, targetPort: name, port: 80 + at, nodePort: 30_090 + at }));
+  const spec = { type: 'NodePort', externalName: null, selector: { app: 'multi' }, ports };
+  bench.done('PATCH', '/api/v1/namespaces/default/services/multi', { spec }, 'merge');
+  const pods = ports.map(
+    ({ name }, at) => start({ args: ['netexec', `--http-port=${100 + at}`], ports: [{ name, containerPort: 100 + at }] }).name,
+  );
+  laptop.sh(`kubectl label pods ${pods.join(' ')} app=multi; sleep 2`);
+  const { run } = start();
+  expect(ports.map(({ port }) => run(`curl multi:${port}/hostname`))).toEqual(pods);
+  expect(ports.map(({ nodePort }) => laptop.sh(`curl w2-k8s:${nodePort}/hostname`))).toEqual(pods);
+  expect(run('echo hostName | nc -v -t -w 2 multi 80')).toContain('400 Bad Request');
+});

@@ -13,6 +13,7 @@ import { nodeUnschedulable } from './plugins/node-unschedulable/plugin.ts';
 import { podTopologySpread } from './plugins/pod-topology-spread/plugin.ts';
 import { taintToleration } from './plugins/taint-toleration/plugin.ts';
 import { volumeBinding } from './plugins/volume-binding/plugin.ts';
+import { dynamicResources } from './plugins/dynamic-resources/plugin.ts';
 
 /** In upstream's order: the first that refuses a node gives the reason. */
 export const plugins: readonly Plugin[] = [
@@ -25,6 +26,7 @@ export const plugins: readonly Plugin[] = [
   volumeBinding,
   podTopologySpread,
   interPodAffinity,
+  dynamicResources,
   balancedAllocation,
   imageLocality,
 ];

@@ -33,7 +33,7 @@ describe.runIf(canRun)('with a real kubectl (only in test:long, with kubectl and
     expect(await kubectl(`apply -f ${folder}/${file}`)).toContain(' created');
     let waiting = [file];
     for (let minutes = 0; minutes < 8 && waiting.length > 0; minutes++) {
-      await served.control.advance(60_000);
+      await served.control.call('advance', { duration: '1m' });
       const { items } = JSON.parse(await kubectl('get deploy,sts,ds -A -o json')) as { items: (Deployment & DaemonSet)[] };
       waiting = items.filter((each) => !isReady(each)).map(({ metadata }) => metadata.name);
     }

@@ -42,6 +42,8 @@ export class NodeAuthorizer {
         return ['update', 'patch'].includes(attributes.verb) ? this.related(node, attributes, uses) : 'can only get/update/patch this type';
       }
       case 'persistentvolumes.':
+        // Caches start on first use. The kubelet asks for the attachment next, and an empty cache would forbid that.
+        this.watchCaches.cache('volumeattachments');
         return this.checkGet(node, attributes, () => this.volumesOf(node).some((volume) => volume.metadata.name === name));
       case 'volumeattachments.storage.k8s.io':
         return this.checkGet(
