@@ -38,12 +38,15 @@ function parse(text: string, file: string, include: (pattern: string) => readonl
   return open[0] ?? [];
 }
 
-const defaultSite = parse(`server { listen 80; root ${documentRoot}; }`, '', () => []);
+/** The image's own default.conf. */
+const siteOn = (port: string): readonly Directive[] => parse(`server { listen ${port}; root ${documentRoot}; }`, '', () => []);
+const usualSite = siteOn('80');
 
 export const named = (block: readonly Directive[], name: string): readonly Directive[] => block.filter((each) => each.name === name);
 
 /** The directives of the `http` block, with the image's own files where the disk has none. Each file is included once at most. */
-export function readHttpBlock(disk: Disk, file: string): readonly Directive[] {
+export function readHttpBlock(disk: Disk, file: string, defaultPort: string | undefined): readonly Directive[] {
+  const defaultSite = defaultPort === undefined ? usualSite : siteOn(defaultPort);
   if (file === mainFile && !disk.exists('/etc/nginx')) return defaultSite;
   const seen = new Set([file]);
   const read = (path: string): readonly Directive[] => {

@@ -69,7 +69,7 @@ export const nginx: Program = {
 const splitTarget = (url = '') => /^http:\/\/([^/$]+)(\/[^$]*)?/.exec(url)?.slice(1) ?? [];
 
 function* loadConfig(host: Host, file: string): Task<Config> {
-  const http = readHttpBlock(host.disk, file);
+  const http = readHttpBlock(host.disk, file, host.env['TERRARIUM_NGINX_PORT']);
   const locations = named(http, 'server').flatMap(({ block }) => named(block, 'location'));
   const upstreams: [string, string[]][] = [];
   for (const name of new Set(locations.flatMap(({ block }) => splitTarget(named(block, 'proxy_pass')[0]?.args[0])[0] ?? []))) {

@@ -24,7 +24,7 @@ export const web: readonly KnownImage[] = [
     program: 'nginx',
     versionVariable: 'NGINX_VERSION',
     newest: '1.29.3',
-    env: { NGINX_PORT: '8080' },
+    env: { TERRARIUM_NGINX_PORT: '8080' },
     user: 101,
   },
   { repository: 'registry.k8s.io/nginx-slim', tags: { versions: '0.1..0.27', withoutLatest: true }, megabytes: 90, program: 'nginx' },
