@@ -37,7 +37,7 @@ const counterparts = {
     'should perform canary updates',
     'should perform rolling updates and roll backs',
   ],
-  'statefulsets: what is written into the status': ['Statefulset Status endpoints'],
+  'statefulsets: a manual status update': ['Statefulset Status endpoints'],
   'StatefulSet: recreates a pod': ['Should recreate evicted statefulset'],
   'StatefulSet has a working scale': ['should have a working scale subresource', 'should list, patch and delete a collection'],
   'DNS: Services, pods by hostname': [

@@ -1,4 +1,4 @@
-// Applies every file of ../shared/manifests with a real kubectl (`KUBECTL`, or the one on the PATH) to a cluster as `npm run serve` makes it.
+// Applies every file of ../shared/manifests with a real kubectl (`KUBECTL`, or the one on the PATH) to the cluster of `npm run serve`.
 import { execFile, spawnSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { promisify } from 'node:util';

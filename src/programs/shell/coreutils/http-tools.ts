@@ -146,7 +146,7 @@ export const curl = applet('curl', function* (host, args) {
     return code;
   };
   for (let hops = 0; ; hops++) {
-    const prefix = `${url.host}:${url.port}:`;
+    const prefix: string = `${url.host}:${url.port}:`;
     const address = values
       .get('--resolve')
       ?.find((each) => each.startsWith(prefix))
