@@ -39,9 +39,8 @@ export function applyDiff(records: Map<string, SceneRecord>, diff: SceneDiff): v
   for (const [, after] of diff.updated) records.set(after.id, after);
 }
 
-/** `later` follows `earlier`; a record that ends as it began is left out. */
-export function squash(earlier: Changes, later: Changes): Map<string, Change> {
-  const all = new Map(earlier);
+/** Adds `later` to the earlier changes in `all`. A record that ends as it began is left out. */
+export function squash(all: Map<string, Change>, later: Changes): Map<string, Change> {
   for (const [id, change] of later) {
     const known = all.get(id);
     const before = known === undefined ? change.before : known.before;

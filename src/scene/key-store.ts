@@ -50,9 +50,8 @@ export class KeyStore {
 
   *list(prefix: string, until: { readonly revision?: number; readonly atMs: number }): Generator<KeyEntry, void> {
     const revision = until.revision ?? Infinity;
-    for (const [key, versions] of [...this.keys].sort(([a], [b]) => ascending(a, b))) {
-      if (!key.startsWith(prefix)) continue;
-      const entry = entryAt(key, versions, revision, until.atMs);
+    for (const key of [...this.keysUnder(prefix)].sort(ascending)) {
+      const entry = entryAt(key, this.versions(key), revision, until.atMs);
       if (entry !== undefined) yield entry;
     }
   }

@@ -78,10 +78,10 @@ export class SceneStore {
     if (this.entries.length > this.limit) this.coarsen();
   }
 
-  /** Saves memory by merging the older half of the log into steps of `grainMs`, which doubles each time. */
+  /** Saves memory by merging the older half of the log into steps of `grainMs`, which doubles when that no longer halves it. */
   private coarsen(): void {
     const half = this.limit >> 1;
-    const merged: Entry[] = [];
+    const merged: { readonly atMs: number; readonly changes: Map<string, Change> }[] = [];
     const places: number[] = [];
     for (let at = 0; at < half; at++) {
       const entry = this.entries[at] as Entry;
@@ -89,13 +89,13 @@ export class SceneStore {
       const boundary = at === this.shownEntries;
       if (last !== undefined && !boundary && Math.floor(last.atMs / this.grainMs) === Math.floor(entry.atMs / this.grainMs)) {
         merged[merged.length - 1] = { atMs: entry.atMs, changes: squash(last.changes, entry.changes) };
-      } else merged.push(entry);
+      } else merged.push({ atMs: entry.atMs, changes: new Map(entry.changes) });
       places[at] = merged.length;
     }
     if (this.shownEntries <= half) this.shownEntries = this.shownEntries === 0 ? 0 : (places[this.shownEntries - 1] as number);
     else this.shownEntries -= half - merged.length;
     this.entries = [...merged, ...this.entries.slice(half)];
-    this.grainMs *= 2;
+    if (merged.length > half >> 1) this.grainMs *= 2;
   }
 
   /** Every change so far, oldest first. In a very long run the older times are coarse: see `coarsen`. */

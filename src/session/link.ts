@@ -1,5 +1,6 @@
 // Encodes a run for a link: the user's settings, inputs and shown moment, as base64url of deflated JSON. Link contents are untrusted and
 // are validated before use.
+import { maxPageNodes } from './opening.ts';
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 import * as v from 'valibot';
 import { decodeBase64Bytes, encodeBase64Bytes } from '../api/meta/base64.ts';
@@ -45,8 +46,6 @@ const maxBytes = 4 * 1024 * 1024;
 /** A run is played again up to the moment of its link: a day takes a few minutes. */
 const maxDays = 7;
 const dayMs = 86_400_000;
-/** The page must draw every node of a link. */
-const maxNodes = 200;
 
 const smallCount = (from: number) => v.pipe(v.number(), v.integer(), v.minValue(from), v.maxValue(9));
 const workerSchema = v.strictObject({
@@ -145,11 +144,11 @@ function findImpossible({ run, momentMs = 0 }: LinkedRun): LinkProblem | undefin
     };
   }
   const { nodes = 0 } = run;
-  if (nodes > maxNodes)
+  if (nodes > maxPageNodes)
     return {
       key: 'link.too-many-nodes',
-      message: `this link asks for ${nodes} nodes; a page shows at most ${maxNodes}`,
-      params: { nodes, most: maxNodes },
+      message: `this link asks for ${nodes} nodes; a page shows at most ${maxPageNodes}`,
+      params: { nodes, most: maxPageNodes },
     };
   const topology = createTopology(run.shape ?? run.preset, run);
   const machines = new Set(topology.machines.map((machine) => machine.name));

@@ -6,12 +6,17 @@ import type { SceneRecord } from '../scene/records.ts';
 /** 2026-01-01T00:00:00Z: when the clocks of every new cluster begin. */
 const epochMs = 1_767_225_600_000;
 
+/** The most workers that a page simulates. */
+export const maxPageNodes = 1000;
+
 export function newRun(preset: PresetName, seed = 1, nodes?: number): Run {
   return { version: protocolVersion, preset, seed, epochMs, inputs: [], ...(nodes === undefined ? {} : { nodes }) };
 }
 
 /** Virtual milliseconds from the start. Bare machines have no cluster to wait for. */
-export function openingMs(preset: PresetName): number {
+export function openingMs(preset: PresetName, nodes = 0): number {
+  // A large cluster is up after 20 s, and each further second takes a while to compute.
+  if (nodes > 100 && preset === 'default') return 25_000;
   return preset === 'bare' ? 2000 : 60_000;
 }
 

@@ -11,6 +11,7 @@ import { fittingZoom, layoutMachines, roomAt, type Size } from './layout.ts';
 import { LayoutContext } from './layout-context.ts';
 import { MachineCard, type MachineNodeType } from './MachineCard.tsx';
 import { PodTiles } from './PodTiles.tsx';
+import { NodeCells } from './NodeCells.tsx';
 import { WireLayer } from './WireLayer.tsx';
 import { PodLayer } from './PodLayer.tsx';
 import { LetterLayer } from './LetterLayer.tsx';
@@ -71,7 +72,12 @@ function useLayout(room: Size, scale: number) {
     // eslint-disable-next-line react-hooks/exhaustive-deps
     [key, room.width, room.height, zoom, wish],
   );
-  return { layout, zoom, turnTo };
+  // Seen from near, cells would jump out of view whenever a panel changes the room.
+  const isNear = useView((view) => view.camera !== undefined);
+  const [held, hold] = useState({ key, layout });
+  const isHeld = isNear && held.key === key && layout.cells.length > 0;
+  if (!isHeld && held.layout !== layout) hold({ key, layout });
+  return { layout: isHeld ? held.layout : layout, zoom, turnTo };
 }
 
 function Picture({ quiet = false, clear = nothingCovered, scale = 1 }: CanvasProps) {
@@ -94,16 +100,18 @@ function Picture({ quiet = false, clear = nothingCovered, scale = 1 }: CanvasPro
 
   const nodes = useMemo(
     () =>
-      [...layout.boxes.values()].map((box): MachineNodeType => ({
-        id: box.name,
-        type: 'machine',
-        position: { x: box.x, y: box.y },
-        data: { name: box.name },
-        width: box.w,
-        height: box.h,
-        draggable: false,
-        selectable: box.row >= 0,
-      })),
+      [...layout.boxes.values()]
+        .filter(({ face }) => face !== 'cell')
+        .map((box): MachineNodeType => ({
+          id: box.name,
+          type: 'machine',
+          position: { x: box.x, y: box.y },
+          data: { name: box.name },
+          width: box.w,
+          height: box.h,
+          draggable: false,
+          selectable: box.row >= 0,
+        })),
     [layout],
   );
 
@@ -243,7 +251,7 @@ function Picture({ quiet = false, clear = nothingCovered, scale = 1 }: CanvasPro
             if (event !== null) keepCamera(x, y, near);
           }}
           minZoom={0.12}
-          maxZoom={3}
+          maxZoom={layout.cells.length > 0 ? 12 : 3}
           zoomOnScroll={embedOptions === undefined}
           preventScrolling={embedOptions === undefined}
           panOnDrag={!quiet && !layout.isPhone}
@@ -255,6 +263,7 @@ function Picture({ quiet = false, clear = nothingCovered, scale = 1 }: CanvasPro
           <ViewportPortal>
             {!isAttached && <WireLayer />}
             <DotLayer />
+            {layout.cells.length > 0 && <NodeCells />}
             <PodTiles />
             {layout.isPhone && <PhonePager turnTo={turnTo} />}
             <LetterLayer />

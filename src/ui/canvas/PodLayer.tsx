@@ -1,17 +1,19 @@
-// One canvas over the graph for the pods of crowded clusters: a thousand marks cost one layer. It follows the view at once and the scene
-// some fifteen times a second.
+// One canvas over the graph for the pods and cells of crowded clusters: a thousand marks cost one layer. It follows the view at once and
+// the scene some fifteen times a second.
 import { useEffect, useRef } from 'react';
 import { useStoreApi } from '@xyflow/react';
 import { scene } from '../store/scene-store.ts';
 import { settingsStore } from '../store/settings.ts';
 import { viewStore } from '../store/view-store.ts';
 import { useGraphLayout } from './layout-context.ts';
+import { paintCells } from './paint-cells.ts';
 import { gridFor } from './pod-grid.ts';
 import { cssColours, isCrowded, isPainted, paintPods } from './paint-pods.ts';
 import { podArea, slotsOf } from './PodTiles.tsx';
 import css from './canvas.module.css';
 
 const minGapMs = 66;
+const paintedTables = ['podsByNode', 'ghosts', 'machines', 'nodes', 'faults'] as const;
 
 export function PodLayer() {
   const canvas = useRef<HTMLCanvasElement>(null);
@@ -42,13 +44,15 @@ export function PodLayer() {
         const grid = gridFor(area, slotsOf(state, node));
         return isPainted(crowded, grid) ? [{ area, pods, grid }] : [];
       });
-      if (areas.length === 0 && blank) return;
-      blank = areas.length === 0;
+      const isEmpty = areas.length === 0 && layout.cells.length === 0;
+      if (isEmpty && blank) return;
+      blank = isEmpty;
       const [x, y, zoom] = flow.getState().transform;
       paint.setTransform(scale, 0, 0, scale, 0, 0);
       paint.clearRect(0, 0, width, height);
-      paint.setTransform(scale * zoom, 0, 0, scale * zoom, scale * x, scale * y);
       const { selected } = viewStore.getState();
+      paintCells(paint, layout.cells, { scene: state, transform: [x, y, zoom], width, height, selected, colours });
+      paint.setTransform(scale * zoom, 0, 0, scale * zoom, scale * x, scale * y);
       for (const { area, pods, grid } of areas) {
         const left = area.x * zoom + x;
         const top = area.y * zoom + y;
@@ -81,7 +85,7 @@ export function PodLayer() {
     resize.observe(element);
     const stops = [
       flow.subscribe((now, before) => now.transform !== before.transform && soon()),
-      scene.store.subscribe((now, before) => (now.podsByNode !== before.podsByNode || now.ghosts !== before.ghosts) && later()),
+      scene.store.subscribe((now, before) => paintedTables.some((table) => now[table] !== before[table]) && later()),
       viewStore.subscribe((now, before) => now.selected !== before.selected && soon()),
       settingsStore.subscribe(() =>
         requestAnimationFrame(() => {

@@ -160,3 +160,14 @@ describe('places of pods', () => {
     expect(shortPodName('web-0')).toBe('web-0');
   });
 });
+
+test('a thousand workers are cells that fit the room and do not overlap', () => {
+  const layout = layoutMachines(machines(1, 1000));
+  expect(layout.cells).toHaveLength(1000);
+  expect(layout.height).toBeLessThan(designed.height + 1);
+  expect(Math.min(...layout.cells.map(({ w, h }) => Math.min(w, h)))).toBeGreaterThan(10);
+  const overlaps = (a: Rect, b: Rect) => a !== b && Math.abs(a.x - b.x) < a.w && Math.abs(a.y - b.y) < a.h;
+  expect(layout.cells.filter((a) => layout.cells.some((b) => overlaps(a, b)))).toEqual([]);
+  expect(wiresOf(layout).length).toBeLessThan(10);
+  expect(layoutMachines(machines(1, 60)).cells).toEqual([]);
+});

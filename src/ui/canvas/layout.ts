@@ -15,9 +15,9 @@ export interface Size {
 }
 /**
  * How much a machine shows of itself. Masters: four tiles in a row, two by two, or one below the other. Nodes: with their agents, or only
- * a name and its pods. Others: a small card, or a pill.
+ * a name and its pods, or a painted cell. Others: a small card, or a pill.
  */
-export type Face = 'wide' | 'quad' | 'rows' | 'thumb' | 'column' | 'node' | 'small' | 'card' | 'pill';
+export type Face = 'wide' | 'quad' | 'rows' | 'thumb' | 'column' | 'node' | 'small' | 'cell' | 'card' | 'pill';
 export interface MachineBox extends Rect {
   readonly name: string;
   readonly role: MachineRecord['role'];
@@ -34,6 +34,8 @@ export interface MachineBox extends Rect {
 }
 export interface Layout extends Size {
   readonly boxes: ReadonlyMap<string, MachineBox>;
+  /** The boxes whose face is `cell`: all workers of a large cluster, else none. */
+  readonly cells: readonly MachineBox[];
   /** Between control plane and workers: wires, letters, and pods that have no node yet. */
   readonly gap: Rect;
   /** Where pods wait that have no node yet. */
@@ -51,6 +53,7 @@ export interface Wish {
   readonly focus?: readonly string[];
 }
 
+const maxCards = 60;
 const between = 20;
 const sideWidth = 118;
 const gapHeight = 82;
@@ -100,7 +103,8 @@ export function layoutMachines(machines: Iterable<MachineRecord>, room: Size = d
   };
   const isExternal = groups.members.length > 0;
   const places = room.width < phoneWidth ? layoutPhone(groups, room, wish.focus ?? []) : layoutGround(groups, room);
-  return { ...places, etcd: { members: (isExternal ? groups.members : groups.masters).length, isExternal } };
+  const cells = [...places.boxes.values()].filter(({ face }) => face === 'cell');
+  return { ...places, cells, etcd: { members: (isExternal ? groups.members : groups.masters).length, isExternal } };
 }
 
 interface MachineGroups {
@@ -112,7 +116,7 @@ interface MachineGroups {
   readonly right: readonly MachineRecord[];
 }
 
-function layoutGround(groups: MachineGroups, room: Size): Omit<Layout, 'etcd'> {
+function layoutGround(groups: MachineGroups, room: Size): Omit<Layout, 'etcd' | 'cells'> {
   const { masters, members, workers } = groups;
   const width = Math.min(
     Math.max(room.width, least.width),
@@ -164,7 +168,9 @@ function layoutGround(groups: MachineGroups, room: Size): Omit<Layout, 'etcd'> {
   // The workers.
   const rest = Math.max(90, height - top - gap.h);
   const { columns, rows } = gridOf(workers.length, width, rest);
-  const space = rows > 1 || columns > 5 ? 10 : between;
+  const hasCells = workers.length > maxCards;
+  const cardSpace = rows > 1 || columns > 5 ? 10 : between;
+  const space = hasCells ? rest / rows / 8 : cardSpace;
   const w = Math.min((width - (columns - 1) * space) / columns, workers.length < 3 ? 400 : width);
   const h = Math.min((rest - (rows - 1) * space) / rows, rows === 1 ? workerHeight + 60 : workerHeight);
   const indent = (width - columns * w - (columns - 1) * space) / 2;
@@ -172,7 +178,8 @@ function layoutGround(groups: MachineGroups, room: Size): Omit<Layout, 'etcd'> {
     const row = Math.floor(at / columns);
     const x = indent + (at % columns) * (w + space);
     const y = top + gap.h + row * (h + space);
-    put(machine, { ...workerBox({ x, y, w, h }), lane: top + 18, row: row + 1 });
+    const box = hasCells ? { x, y, w, h, face: 'cell' as const, podArea: undefined } : workerBox({ x, y, w, h });
+    put(machine, { ...box, lane: top + 18, row: row + 1 });
   });
   const workersHeight = isAlone ? 0 : rows * h + (rows - 1) * space;
   const bottom = isAlone && isWide ? height : top + gap.h + workersHeight;
@@ -216,6 +223,11 @@ function layoutGround(groups: MachineGroups, room: Size): Omit<Layout, 'etcd'> {
 
 /** Columns and rows that leave the most room for each of `count` machines. */
 function gridOf(count: number, width: number, height: number): { readonly columns: number; readonly rows: number } {
+  if (count > maxCards) {
+    // Cells keep their row and column in any room, so that a worker can be found by its number.
+    const columns = 10 * Math.ceil(Math.sqrt(count) / 8);
+    return { columns, rows: Math.ceil(count / columns) };
+  }
   let best = { columns: Math.max(1, count), rows: 1 };
   if (count <= 3) return best;
   let most = 0;
@@ -255,7 +267,7 @@ function windowOf(row: readonly MachineRecord[], focus: readonly string[]) {
 }
 
 /** Masters side by side, so that an election can be seen. Below them the worker that matters is wide and its neighbours are narrow. */
-function layoutPhone(groups: MachineGroups, room: Size, focus: readonly string[]): Omit<Layout, 'etcd'> {
+function layoutPhone(groups: MachineGroups, room: Size, focus: readonly string[]): Omit<Layout, 'etcd' | 'cells'> {
   const width = Math.max(minOnPhone.width, room.width);
   const height = Math.max(minOnPhone.height, room.height);
   const [space, narrow, pillWidth, pagerWidth] = [6, 56, 136, 52];

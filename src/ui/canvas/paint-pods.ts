@@ -24,6 +24,11 @@ const names = [
   'accent',
   'raised',
   'text-soft',
+  'text',
+  'warn',
+  'line',
+  'line-strong',
+  'sans',
   'owner-system',
   ...Array.from({ length: 6 }, (_, at) => `owner-${at}`),
 ];

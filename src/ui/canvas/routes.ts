@@ -26,7 +26,9 @@ const straight = (from: string, to: string, ...points: readonly Point[]): Line =
 /** Every wire that is drawn, once: from the control plane to each node, among masters, and to those outside. */
 export function wiresOf(layout: Layout): readonly Line[] {
   const masters = rowsOf(layout, 0);
-  const workers = rowsOf(layout, 1);
+  // Cells have no wires of their own; one wire leads to their field.
+  const hasCells = layout.cells.length > 0;
+  const workers = rowsOf(layout, 1).filter((_, at, row) => !hasCells || at === row.length >> 1);
   const side = rowsOf(layout, -1);
   const balancer = side.find((box) => box.role === 'load-balancer');
   const lines: Line[] = [];
@@ -54,7 +56,7 @@ export function wiresOf(layout: Layout): readonly Line[] {
       if (before !== undefined) lines.push(straight(before.name, box.name, { x: before.x + before.w, y }, { x: box.x, y }));
     });
   // Rows further down hang on the row above.
-  for (let row = 2; rowsOf(layout, row).length > 0; row += 1)
+  for (let row = 2; !hasCells && rowsOf(layout, row).length > 0; row += 1)
     for (const box of rowsOf(layout, row))
       lines.push(straight(first.name, box.name, { x: center(box).x, y: box.y - 10 }, { x: center(box).x, y: box.y }));
   for (const box of side) {
@@ -144,6 +146,7 @@ export function cutLines(layout: Layout, side: readonly string[]): readonly (rea
   const last = Math.max(...[...layout.boxes.values()].map((box) => box.row), 0);
   for (let row = 0; row <= last; row += 1) {
     const boxes = rowsOf(layout, row);
+    const rowAbove = rowsOf(layout, row - 1);
     boxes.forEach((box, at) => {
       const before = boxes[at - 1];
       if (before !== undefined && isIn(before) !== isIn(box)) {
@@ -153,7 +156,7 @@ export function cutLines(layout: Layout, side: readonly string[]): readonly (rea
           { x, y: box.y + box.h + 4 },
         ]);
       }
-      const above = rowsOf(layout, row - 1)
+      const above = rowAbove
         .filter((other) => row > 0 && other.row >= 0)
         .sort((one, two) => Math.abs(center(one).x - center(box).x) - Math.abs(center(two).x - center(box).x))[0];
       if (above === undefined || isIn(above) === isIn(box)) return;

@@ -1,4 +1,5 @@
 // The items of the top bar's "More" menu: settings, dialogs, and the choice of cluster.
+import { maxPageNodes, newRun } from '../../session/opening.ts';
 import { t } from 'i18next';
 import { cloudPresets, presetNames, proxyModes, runtimeNames, type Run } from '../../session/protocol.ts';
 import type { MenuItem, MenuItems } from '../design/Menu.tsx';
@@ -22,11 +23,17 @@ export function moreItems(isPhone: boolean): MenuItems {
     .map((name) => ({ label: t(`preset.${name}`), isChecked: name === run?.preset, run: () => startPreset(name) }));
   // A phone's picture has room for only a few machines.
   const machines = [...scene.store.getState().machines.values()].map(({ id, name }) => ({ label: name, run: () => select(id) }));
+  const sizes = [20, 100, 250, maxPageNodes].map((nodes) => ({
+    label: t(nodes === maxPageNodes ? 'size.largest' : 'size.workers', { nodes: nodes.toLocaleString(language) }),
+    isChecked: nodes === run?.nodes,
+    run: () => startRun(newRun(run?.preset === 'ha' ? 'ha' : 'default', run?.seed, nodes)),
+  }));
   return [
     isPhone && { label: language === 'ko' ? 'English' : '한국어', run: () => void setLanguage(language === 'ko' ? 'en' : 'ko') },
     isPhone && ownCluster !== undefined && { label: t('top.back', { ns: 'page' }), run: returnToOwnCluster },
     isPhone && { label: t('top.machines', { ns: 'page' }), items: machines },
     { label: t('top.cluster', { ns: 'page' }), items: presets },
+    { label: t('size.title'), items: sizes },
     ...softwareItems(run),
     opens('providers', t('title', { ns: 'providers' })),
     opens('questions', t('ask.title', { ns: 'panels' })),

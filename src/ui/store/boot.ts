@@ -21,7 +21,7 @@ export function startRun(run: Run, options: StartOptions = {}): void {
     run,
     playing: options.playing ?? true,
     speed: options.speed ?? 1,
-    untilMs: options.untilMs ?? run.inputs.at(-1)?.atMs ?? openingMs(run.preset),
+    untilMs: options.untilMs ?? run.inputs.at(-1)?.atMs ?? openingMs(run.preset, run.nodes),
   });
   session.control({ control: 'fold-idle', on: runStore.getState().foldIdle });
   session.control({ control: 'families', show: viewStore.getState().families });

@@ -1,4 +1,5 @@
 // Which run the page opens with: the one that a link carries, or a new one of the preset that the address names.
+import { maxPageNodes } from '../../session/opening.ts';
 import { presetNames, type Run } from '../../session/protocol.ts';
 import type { StartOptions } from './boot.ts';
 import { newRun } from './session-client.ts';
@@ -32,7 +33,11 @@ export async function openingRun(): Promise<Opening> {
   const seed = Number(query.get('seed') ?? 1);
   const nodes = Number(query.get('nodes') ?? 0);
   return {
-    run: newRun(preset, Number.isSafeInteger(seed) && seed >= 0 ? seed : 1, nodes > 0 && nodes <= 100 ? nodes : undefined),
+    run: newRun(
+      preset,
+      Number.isSafeInteger(seed) && seed >= 0 ? seed : 1,
+      nodes >= 1 ? Math.min(Math.floor(nodes), maxPageNodes) : undefined,
+    ),
     options: {},
   };
 }

@@ -1,0 +1,86 @@
+// One invisible button for each cell of a large cluster, for the pointer, the keyboard and screen readers. PodLayer paints the cells.
+import { memo } from 'react';
+import { useTranslation } from 'react-i18next';
+import { scene, useScene } from '../store/scene-store.ts';
+import { useStory } from '../store/story-store.ts';
+import { openMenu, select, useView } from '../store/view-store.ts';
+import type { MachineBox } from './layout.ts';
+import { useGraphLayout } from './layout-context.ts';
+import { litMachines } from './light.ts';
+import { nodeState, type NodeState } from './looks.ts';
+import { cellGrid, detailedHeight } from './paint-cells.ts';
+import { slotAt } from './pod-grid.ts';
+import { slotsOf } from './PodTiles.tsx';
+import css from './pods.module.css';
+
+export const NodeCells = memo(function NodeCells() {
+  const { t } = useTranslation();
+  const { cells } = useGraphLayout();
+  // Texts compare by value, so the thousand buttons render only when one of them changes.
+  const states = useScene(({ machines, nodes }) =>
+    cells
+      .map(({ name }) => machines.get(name))
+      .map((machine) => (machine === undefined ? 'noNode' : nodeState(machine, nodes.get(machine.name))))
+      .join(' '),
+  ).split(' ') as NodeState[];
+  const lit = useStory((story) => story.lit);
+  const spoken = useScene((state) => (lit === undefined ? '' : [...litMachines(lit, state)].join(' ')));
+  const marked = new Set([...spoken.split(' '), ...useView((view) => view.chosenMachines)]);
+  const selected = useView((view) => view.selected);
+  const words = new Map([...new Set(states)].map((state) => [state, t(`machine.${state}`)]));
+  return (
+    <div className={css.pods}>
+      {cells.map((box, at) => (
+        <Cell
+          key={box.name}
+          box={box}
+          state={words.get(states[at] ?? 'noNode') ?? ''}
+          isMarked={marked.has(box.name) || selected === `machine:${box.name}`}
+        />
+      ))}
+    </div>
+  );
+});
+
+const Cell = memo(function Cell({
+  box,
+  state,
+  isMarked,
+}: {
+  readonly box: MachineBox;
+  readonly state: string;
+  readonly isMarked: boolean;
+}) {
+  // Events that miss a pod go on to the canvas, which handles them for the machine.
+  const onPod = (event: React.MouseEvent): void => {
+    const pod = podAt(event, box.name);
+    if (pod === undefined) return;
+    event.preventDefault();
+    event.stopPropagation();
+    if (event.type === 'click') select(pod);
+    else openMenu(pod, event.clientX, event.clientY);
+  };
+  return (
+    <button
+      type="button"
+      tabIndex={-1}
+      className={css.cell}
+      style={{ left: box.x, top: box.y, width: box.w, height: box.h }}
+      data-thing={`machine:${box.name}`}
+      data-chosen={isMarked}
+      aria-label={`${box.name}: ${state}`}
+      onClick={onPod}
+      onContextMenu={onPod}
+    />
+  );
+});
+
+/** The id of the pod under the pointer, if the cell is large enough to show pods. */
+function podAt({ currentTarget, clientX, clientY }: React.MouseEvent, node: string): string | undefined {
+  const { x, y, width, height } = currentTarget.getBoundingClientRect();
+  if (height < detailedHeight) return undefined;
+  const state = scene.store.getState();
+  const { area, grid } = cellGrid({ x, y, w: width, h: height }, slotsOf(state, node));
+  const slot = slotAt(grid, clientX - area.x, clientY - area.y);
+  return state.podsByNode.get(node)?.find((pod) => state.podSlots.get(pod.id) === slot)?.id;
+}
