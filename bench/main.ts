@@ -10,7 +10,7 @@ type Figures = Record<string, number>;
 
 const latest = 'bench/latest.json';
 /** No measurement takes this long; one that hangs must not take the others with it. */
-const limitMs = 15 * 60_000;
+const limitMs = 90 * 60_000;
 const marker = 'figures ';
 
 const args = process.argv.slice(2);
@@ -44,7 +44,7 @@ function rounded(value: number): number {
 /** Runs one measurement in a fresh process. Throws when it reports no figures. */
 function measure(name: string): Promise<Figures> {
   return new Promise((resolve, reject) => {
-    const process_ = spawn(process.execPath, ['--expose-gc', process.argv[1] as string, '--measure', name], {
+    const process_ = spawn(process.execPath, ['--expose-gc', '--max-old-space-size=12288', process.argv[1] as string, '--measure', name], {
       stdio: ['ignore', 'pipe', 'inherit'],
     });
     const timer = setTimeout(() => process_.kill('SIGKILL'), limitMs);

@@ -10,7 +10,8 @@ import { measureRaft } from './raft.ts';
 import { measureRecovery } from './recovery.ts';
 import { measureRollout } from './rollout.ts';
 import { measureStart } from './start.ts';
-import { measureNodes, measureScheduler } from './size.ts';
+import { measureLargeTab } from './large-tab.ts';
+import { measureHeadless, measureNodes, measureScheduler } from './size.ts';
 
 export interface Measurement {
   readonly name: string;
@@ -49,6 +50,18 @@ export const measurements: readonly Measurement[] = [
     what: '1,000 nodes, from power-on until all nodes and system pods are Ready',
     figures: ['nodes1000UpMs', 'nodes1000UpCpuMs', 'kilobytesPerIdleNode', 'nodes1000IdleCpuMsPerSecond'],
     measure: measureNodes,
+  },
+  {
+    name: 'headless',
+    what: '5,000 nodes and a rollout on them (BENCH_PODS_PER_NODE, default 1); takes minutes',
+    figures: ['UpCpuMs', 'RolloutCpuMs', 'Pods', 'Megabytes', 'VirtualMs'].map((each) => `headless5000Nodes${each}`),
+    measure: measureHeadless,
+  },
+  {
+    name: 'tab',
+    what: '1,000 nodes in Chromium, a rollout on them (BENCH_PODS_PER_NODE, default 1), then panning',
+    figures: ['UpMs', 'UpCpuMs', 'FramesPerSecond', 'CpuMsPerFrame', 'Pods', 'Megabytes'].map((each) => `tab1000Nodes${each}`),
+    measure: measureLargeTab,
   },
   {
     name: 'scheduler',

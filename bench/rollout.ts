@@ -32,7 +32,7 @@ export function measureRollout(): Record<string, number> {
 }
 
 /** A Deployment's ready replicas, as etcd has them. */
-function watchReady(world: World, key: string): () => number {
+export function watchReady(world: World, key: string): () => number {
   let ready = 0;
   world.onTrace((event) => {
     if (event.data.type !== 'etcd.revision') return;

@@ -1,20 +1,21 @@
-// Large clusters: the start of 1,000 whole nodes, and the scheduler's decisions among 5,000.
+// Large clusters: the start of 1,000 and 5,000 whole nodes, and the scheduler's decisions among 5,000.
 import type { Pod } from '../src/api/generated/core-v1.ts';
 import { createCluster } from '../src/cluster/create-cluster.ts';
 import { nodesOf } from '../src/cluster/topology.ts';
+import type { World } from '../src/kernel/world.ts';
 import { SchedulerCache } from '../src/programs/kube-scheduler/cache.ts';
 import { decideFeasible, rankNodes } from '../src/programs/kube-scheduler/decide.ts';
 import type { ClusterView } from '../src/programs/kube-scheduler/framework.ts';
 import { Readiness } from '../src/session/bridge/readiness.ts';
-import { heapUsed } from './rollout.ts';
+import { heapUsed, watchReady } from './rollout.ts';
 
 const cpuMs = (): number => (process.cpuUsage().user + process.cpuUsage().system) / 1000;
 
-/** A node's memory includes its two system pods and its share of etcd's history. */
-export function measureNodes(): Record<string, number> {
-  const nodes = 1000;
-  const heapBefore = heapUsed();
-  const began = { wallMs: performance.now(), cpuMs: cpuMs() };
+/** Pods that the largest measurements add to each node's two system pods. 30 is Kubernetes' own limit at 5,000 nodes. */
+export const podsPerNode = Number(process.env['BENCH_PODS_PER_NODE'] ?? 1);
+
+/** Returns when all nodes and system pods are Ready. */
+function startNodes(nodes: number): World {
   const { world, topology } = createCluster('default', { seed: 1, nodes });
   const readiness = new Readiness(
     nodesOf(topology).map(({ name }) => name),
@@ -23,6 +24,34 @@ export function measureNodes(): Record<string, number> {
   world.onTrace((event) => readiness.see(event));
   while (!readiness.up && world.nowMs < 240_000) world.run(world.nowMs + 1000);
   if (!readiness.up) throw new Error(readiness.describe());
+  return world;
+}
+
+/** The memory is the live heap after the rollout, with all of etcd's history. */
+export function measureHeadless(): Record<string, number> {
+  const nodes = 5000;
+  const world = startNodes(nodes);
+  const upCpuMs = cpuMs();
+  const pods = nodes * podsPerNode;
+  const ready = watchReady(world, '/registry/deployments/default/web');
+  world.spawn('laptop', { program: 'kubectl', args: ['create', 'deployment', 'web', '--image=nginx:1.27', `--replicas=${pods}`] });
+  while (ready() < pods && world.nowMs < 3_600_000) world.run(world.nowMs + 1000);
+  if (ready() < pods) throw new Error(`only ${ready()} of ${pods} replicas became ready`);
+  return {
+    headless5000NodesUpCpuMs: upCpuMs,
+    headless5000NodesRolloutCpuMs: cpuMs() - upCpuMs,
+    headless5000NodesPods: pods,
+    headless5000NodesMegabytes: heapUsed() / 1024 ** 2,
+    headless5000NodesVirtualMs: world.nowMs,
+  };
+}
+
+/** A node's memory includes its two system pods and its share of etcd's history. */
+export function measureNodes(): Record<string, number> {
+  const nodes = 1000;
+  const heapBefore = heapUsed();
+  const began = { wallMs: performance.now(), cpuMs: cpuMs() };
+  const world = startNodes(nodes);
   const up = { nodes1000UpMs: performance.now() - began.wallMs, nodes1000UpCpuMs: cpuMs() - began.cpuMs };
   const kilobytesPerIdleNode = (heapUsed() - heapBefore) / 1024 / nodes;
   const idleFromMs = cpuMs();
