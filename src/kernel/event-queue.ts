@@ -21,6 +21,8 @@ export class EventQueue {
   private head = 0;
   private length = 0;
   private readonly heap: ScheduledEvent[] = [];
+  /** The times of `heap`'s events. Comparing these saves reading events of many classes from all over the memory. */
+  private readonly times: number[] = [];
   private sweepAt = minSweepSize;
 
   get size(): number {
@@ -69,21 +71,23 @@ export class EventQueue {
       this.shift();
     }
     while (this.heap.length > 0 && (this.heap[0] as ScheduledEvent).dead) this.pop();
-    if (this.heap.length > 0 && (this.heap[0] as ScheduledEvent).atMs <= this.nowMs) return this.nowMs;
-    if (this.length > 0) return this.nowMs;
-    return this.heap.length > 0 ? (this.heap[0] as ScheduledEvent).atMs : Infinity;
+    return this.length > 0 ? this.nowMs : Math.max(this.nowMs, this.firstTimerMs);
+  }
+
+  private get firstTimerMs(): number {
+    return this.times.length > 0 ? (this.times[0] as number) : Infinity;
   }
 
   /** Takes the next event due up to `untilMs`, moving time to it; undefined when there is none. */
   take(untilMs: number): ScheduledEvent | undefined {
     // The common case: a task was woken, and no timer is due.
-    if (this.length > 0 && this.nowMs <= untilMs && (this.heap[0]?.atMs ?? Infinity) > this.nowMs) {
+    if (this.length > 0 && this.nowMs <= untilMs && this.firstTimerMs > this.nowMs) {
       const woken = this.shift();
       if (!woken.dead) return woken;
     }
     const at = this.peekMs();
     if (at > untilMs || at === Infinity) return undefined;
-    if (this.heap.length > 0 && (this.heap[0] as ScheduledEvent).atMs <= at) {
+    if (this.firstTimerMs <= at) {
       this.nowMs = at;
       return this.pop();
     }
@@ -110,56 +114,61 @@ export class EventQueue {
    * the heap has doubled, so the cost per push is constant. The order is total, so the heap's layout does not affect the history.
    */
   private sweep(): void {
-    const heap = this.heap;
+    const { heap, times } = this;
     let kept = 0;
-    for (const due of heap) if (!due.dead) heap[kept++] = due;
-    heap.length = kept;
-    for (let i = (kept - 2) >> 2; i >= 0; i--) this.sink(i, heap[i] as ScheduledEvent);
+    for (const due of heap) if (!due.dead) this.put(kept++, due, due.atMs);
+    heap.length = times.length = kept;
+    for (let i = (kept - 2) >> 2; i >= 0; i--) this.sink(i, heap[i] as ScheduledEvent, times[i] as number);
     this.sweepAt = Math.max(minSweepSize, kept * 2);
   }
 
+  private put(i: number, due: ScheduledEvent, atMs: number): void {
+    this.heap[i] = due;
+    this.times[i] = atMs;
+  }
+
+  /** `due` is the newest event, so it stays below all others of its time. */
   private push(due: ScheduledEvent): void {
-    if (this.heap.length >= this.sweepAt) this.sweep();
-    const heap = this.heap;
+    const { heap, times } = this;
+    if (heap.length >= this.sweepAt) this.sweep();
+    const { atMs } = due;
     let i = heap.length;
-    heap.push(due);
     while (i > 0) {
       const parent = (i - 1) >> 2;
-      const above = heap[parent] as ScheduledEvent;
-      if (above.atMs < due.atMs || (above.atMs === due.atMs && above.seq < due.seq)) break;
-      heap[i] = above;
+      if ((times[parent] as number) <= atMs) break;
+      this.put(i, heap[parent] as ScheduledEvent, times[parent] as number);
       i = parent;
     }
-    heap[i] = due;
+    this.put(i, due, atMs);
   }
 
   private pop(): ScheduledEvent {
-    const heap = this.heap;
+    const { heap, times } = this;
     const top = heap[0] as ScheduledEvent;
     const last = heap.pop() as ScheduledEvent;
-    if (heap.length > 0) this.sink(0, last);
+    const lastMs = times.pop() as number;
+    if (heap.length > 0) this.sink(0, last, lastMs);
     return top;
   }
 
   /** Puts `due` into the hole at `i`, or below it. */
-  private sink(i: number, due: ScheduledEvent): void {
-    const heap = this.heap;
-    const size = heap.length;
+  private sink(i: number, due: ScheduledEvent, atMs: number): void {
+    const { heap, times } = this;
     for (;;) {
-      const first = i * 4 + 1;
-      if (first >= size) break;
-      let least = first;
-      const end = first + 4 < size ? first + 4 : size;
-      for (let child = first + 1; child < end; child++) {
-        const a = heap[child] as ScheduledEvent;
-        const b = heap[least] as ScheduledEvent;
-        if (a.atMs < b.atMs || (a.atMs === b.atMs && a.seq < b.seq)) least = child;
+      let least = i;
+      let earliest = due;
+      let earliestMs = atMs;
+      const end = Math.min(i * 4 + 5, heap.length);
+      for (let child = i * 4 + 1; child < end; child++) {
+        const childMs = times[child] as number;
+        if (childMs > earliestMs || (childMs === earliestMs && (heap[child] as ScheduledEvent).seq > earliest.seq)) continue;
+        least = child;
+        earliest = heap[child] as ScheduledEvent;
+        earliestMs = childMs;
       }
-      const smallest = heap[least] as ScheduledEvent;
-      if (due.atMs < smallest.atMs || (due.atMs === smallest.atMs && due.seq < smallest.seq)) break;
-      heap[i] = smallest;
+      this.put(i, earliest, earliestMs);
+      if (least === i) return;
       i = least;
     }
-    heap[i] = due;
   }
 }

@@ -1,5 +1,6 @@
 // Which NAT rules a node needs for the cluster's Services. Pure.
-import type { Service } from '../../api/generated/core-v1.ts';
+import { sameJson } from '../../api/meta/equality.ts';
+import type { Service, ServicePort } from '../../api/generated/core-v1.ts';
 import type { EndpointSlice } from '../../api/generated/discovery-v1.ts';
 import type { NatService } from '../../kernel/host.ts';
 
@@ -8,7 +9,7 @@ interface Backend {
   readonly isReady: boolean;
   readonly isServing: boolean;
   readonly isTerminating: boolean;
-  readonly isLocal: boolean;
+  readonly node: string | undefined;
 }
 
 export interface RuleInputs {
@@ -32,11 +33,12 @@ export function computeRules(inputs: RuleInputs): readonly NatService[] {
       spec.sessionAffinity === 'ClientIP' ? { affinitySeconds: spec.sessionAffinityConfig?.clientIP?.timeoutSeconds ?? 10_800 } : {};
     for (const port of spec.ports ?? []) {
       const transport = (port.protocol ?? 'TCP') === 'UDP' ? ('udp' as const) : ('tcp' as const);
-      const all = backendsOf(slices, port.name ?? '', port.protocol ?? 'TCP', inputs.nodeName);
+      const { all, chosen } = sharedBackends(port, slices);
+      const choose = (isLocalOnly: boolean) => (isLocalOnly ? chooseBackends(all.filter(({ node }) => node === inputs.nodeName)) : chosen);
       const name = `${namespace}/${service.metadata.name}${port.name === undefined || port.name === '' ? '' : `:${port.name}`}`;
-      const everywhere = { allBackends: chooseBackends(all, false) };
+      const everywhere = { allBackends: chosen };
       const inside = spec.internalTrafficPolicy === 'Local' ? everywhere : {};
-      const internal = chooseBackends(all, spec.internalTrafficPolicy === 'Local');
+      const internal = choose(spec.internalTrafficPolicy === 'Local');
       for (const ip of spec.clusterIPs ?? [spec.clusterIP])
         rules.push({
           address: `${ip}:${port.port}`,
@@ -48,7 +50,7 @@ export function computeRules(inputs: RuleInputs): readonly NatService[] {
           ...affinity,
         });
       const isLocalOnly = spec.externalTrafficPolicy === 'Local';
-      const external = chooseBackends(all, isLocalOnly);
+      const external = choose(isLocalOnly);
       // With policy Cluster the client's address is lost: the packet may have to come back through this node.
       const policy = isLocalOnly ? everywhere : { masquerade: true };
       const outside = [
@@ -75,7 +77,24 @@ export function computeRules(inputs: RuleInputs): readonly NatService[] {
   return rules;
 }
 
-function backendsOf(slices: readonly EndpointSlice[], portName: string, protocol: string, nodeName: string): readonly Backend[] {
+interface PortBackends {
+  readonly slices: readonly EndpointSlice[];
+  readonly all: readonly Backend[];
+  readonly chosen: readonly string[];
+}
+const lastBackends = new WeakMap<ServicePort, PortBackends>();
+
+/** All nodes get the same objects from the API server, so they can share the result. */
+function sharedBackends(port: ServicePort, slices: readonly EndpointSlice[]): PortBackends {
+  const last = lastBackends.get(port);
+  if (last?.slices.length === slices.length && last.slices.every((slice, at) => slice === slices[at])) return last;
+  const all = backendsOf(slices, port.name ?? '', port.protocol ?? 'TCP');
+  const backends = { slices, all, chosen: chooseBackends(all) };
+  lastBackends.set(port, backends);
+  return backends;
+}
+
+function backendsOf(slices: readonly EndpointSlice[], portName: string, protocol: string): readonly Backend[] {
   const found = new Map<string, Backend>();
   for (const slice of slices) {
     const port = slice.ports?.find((each) => (each.name ?? '') === portName && (each.protocol ?? 'TCP') === protocol)?.port;
@@ -88,7 +107,7 @@ function backendsOf(slices: readonly EndpointSlice[], portName: string, protocol
         isReady,
         isServing: endpoint.conditions?.serving ?? isReady,
         isTerminating: endpoint.conditions?.terminating === true,
-        isLocal: endpoint.nodeName === nodeName,
+        node: endpoint.nodeName,
       });
     }
   }
@@ -96,8 +115,7 @@ function backendsOf(slices: readonly EndpointSlice[], portName: string, protocol
 }
 
 /** The ready backends, or else the terminating ones that still serve. */
-function chooseBackends(all: readonly Backend[], localOnly: boolean): readonly string[] {
-  const usable = localOnly ? all.filter((each) => each.isLocal) : all;
+function chooseBackends(usable: readonly Backend[]): readonly string[] {
   const ready = usable.filter((each) => each.isReady);
   const chosen = ready.length > 0 ? ready : usable.filter((each) => each.isServing && each.isTerminating);
   return chosen.map((each) => each.address);
@@ -105,15 +123,10 @@ function chooseBackends(all: readonly Backend[], localOnly: boolean): readonly s
 
 /** Names of the service ports whose rules differ. */
 export function changedNames(before: readonly NatService[], after: readonly NatService[]): readonly string[] {
-  const keyed = (rules: readonly NatService[]): Map<string, string> =>
-    new Map(rules.map((rule) => [`${rule.transport}/${rule.address}`, ruleFingerprint(rule)]));
-  const old = keyed(before);
-  const names = new Set<string>();
-  for (const rule of after) if (old.get(`${rule.transport}/${rule.address}`) !== ruleFingerprint(rule)) names.add(rule.name);
-  const now = keyed(after);
-  for (const rule of before) if (!now.has(`${rule.transport}/${rule.address}`)) names.add(rule.name);
-  return [...names];
+  const keyOf = ({ transport, address }: NatService): string => `${transport}/${address}`;
+  const old = new Map(before.map((rule) => [keyOf(rule), rule]));
+  const present = new Set(after.map(keyOf));
+  const changed = after.filter((rule) => !sameJson(old.get(keyOf(rule)), rule));
+  const removed = before.filter((rule) => !present.has(keyOf(rule)));
+  return [...new Set([...changed, ...removed].map(({ name }) => name))];
 }
-
-const ruleFingerprint = (rule: NatService): string =>
-  `${rule.name} ${rule.backends.join(',')} ${rule.affinitySeconds ?? ''} ${rule.masquerade ?? ''} ${rule.allBackends?.join() ?? ''}`;

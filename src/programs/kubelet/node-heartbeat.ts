@@ -23,6 +23,8 @@ export class NodeHeartbeat {
   #lease: Lease | undefined;
   #isRegistered = false;
   #isLost = false;
+  /** The last inputs from which no change of the status followed. */
+  #settledInputs: object | undefined;
   #reportedNetworkMessage = '';
 
   constructor(kubelet: Kubelet) {
@@ -138,10 +140,16 @@ export class NodeHeartbeat {
     if (client === undefined) return;
     const node = this.#kubelet.node() ?? (yield* client.get<Node>(refs.nodes, '', config.nodeName));
     this.#noteSchedulable(node.spec?.unschedulable !== true);
-    const next = computeNodeStatus(this.facts(), node.status);
     const nowMs = this.#host.clock.nowMs();
     const isDue = nowMs - this.#lastReportMs >= this.#reportAfterMs;
-    if (!hasNodeChanged(node.status, next, sameJson) && !isDue) return;
+    const facts = this.facts();
+    const inputs = { facts: { ...facts, nowMs: 0 }, status: node.status };
+    if (!isDue && sameJson(inputs, this.#settledInputs)) return;
+    const next = computeNodeStatus(facts, node.status);
+    if (!isDue && !hasNodeChanged(node.status, next, sameJson)) {
+      this.#settledInputs = inputs;
+      return;
+    }
     const patch = diffStatus(node.status, next);
     if (patch === undefined) return;
     // Never delete status fields: those that the kubelet does not set belong to other components.

@@ -159,3 +159,21 @@ describe('the MVCC store', () => {
     expect(store.keyCount).toBe(0);
   });
 });
+
+test('a snapshot shares records with the store, yet later writes and compactions leave it alone', () => {
+  const store = new MvccStore();
+  const put = (key: string, value: number): void => {
+    store.put(key, value, '');
+    store.commit();
+  };
+  for (const value of [1, 2]) for (const key of ['changed', 'deleted', 'trimmed']) put(key, value);
+  const snapshot = store.snapshot();
+  const before = JSON.stringify(snapshot);
+  put('changed', 3);
+  put('changed', 4);
+  store.deleteRange('deleted', undefined);
+  store.commit();
+  store.compact(store.revision);
+  expect(JSON.stringify(snapshot)).toBe(before);
+  expect(store.list('', '\0').map(({ value }) => value)).toEqual([4, 2]);
+});

@@ -139,12 +139,12 @@ export class PriorityLevel {
 /** `handSize` different queues of `count`, always the same for a flow. */
 export function dealHand(flow: string, count: number, handSize: number): readonly number[] {
   let hash = (BigInt(fnv32a(flow)) << 32n) | BigInt(fnv32a(`${flow}\n`));
-  const deck = Array.from({ length: count }, (_, index) => index);
   const hand: number[] = [];
-  for (let dealt = 0; dealt < handSize && deck.length > 0; dealt++) {
-    const left = BigInt(deck.length);
-    hand.push(deck.splice(Number(hash % left), 1)[0] as number);
+  while (hand.length < Math.min(handSize, count)) {
+    const left = BigInt(count - hand.length);
+    hand.push(Number(hash % left));
     hash /= left;
   }
-  return hand;
+  // Each number is a position among the cards that were left. Put the earlier cards back, last first, to get the card itself.
+  return hand.map((position, at) => hand.slice(0, at).reduceRight((card, earlier) => (card >= earlier ? card + 1 : card), position));
 }

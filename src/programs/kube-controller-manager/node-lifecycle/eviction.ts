@@ -21,7 +21,7 @@ export interface EvictionLimits {
 interface Zone {
   state: ZoneState;
   /** Nodes that wait for their NoExecute taint. */
-  readonly waiting: string[];
+  readonly waiting: Set<string>;
   rate: number;
   tokens: number;
   filledMs: number;
@@ -49,7 +49,7 @@ export class NodeEviction {
 
   /** The node is gone and waits for nothing. */
   forget(name: string): void {
-    for (const zone of this.zones.values()) dequeue(zone, name);
+    for (const zone of this.zones.values()) zone.waiting.delete(name);
   }
 
   /** Queues or removes the node's NoExecute taint according to its Ready status. */
@@ -57,7 +57,7 @@ export class NodeEviction {
     const { name } = node.metadata;
     const zone = this.zoneFor(node);
     if (ready === 'True') {
-      dequeue(zone, name);
+      zone.waiting.delete(name);
       const stale = evictingTaints(node);
       if (stale.length > 0) {
         this.context.emit({ type: 'controller.node-back', node: name });
@@ -70,8 +70,8 @@ export class NodeEviction {
     const taints = node.spec?.taints ?? [];
     const has = (key: string): boolean => taints.some((taint) => taint.key === key && taint.effect === 'NoExecute');
     if (has(other)) yield* attempt(this.swap(name, wanted, other));
-    else if (!has(wanted) && !zone.waiting.includes(name)) {
-      zone.waiting.push(name);
+    else if (!has(wanted) && !zone.waiting.has(name)) {
+      zone.waiting.add(name);
       this.wakeup.put(name);
     }
   }
@@ -112,15 +112,17 @@ export class NodeEviction {
     const { context, zones } = this;
     for (;;) {
       yield* this.wakeup.take();
-      while ([...zones.values()].some(({ waiting }) => waiting.length > 0)) {
+      while ([...zones.values()].some(({ waiting }) => waiting.size > 0)) {
         yield* context.host.clock.sleep(taintIntervalMs);
         for (const zone of zones.values()) {
           const nowMs = context.nowMs();
           zone.tokens = Math.min(1, zone.tokens + ((nowMs - zone.filledMs) * zone.rate) / 1000);
           zone.filledMs = nowMs;
-          while (zone.waiting.length > 0 && zone.rate > 0 && zone.tokens >= 1 - 1e-9) {
+          while (zone.waiting.size > 0 && zone.rate > 0 && zone.tokens >= 1 - 1e-9) {
             zone.tokens -= 1;
-            yield* this.taint(zone.waiting.shift() ?? '');
+            const [name = ''] = zone.waiting;
+            zone.waiting.delete(name);
+            yield* this.taint(name);
           }
         }
       }
@@ -146,7 +148,7 @@ export class NodeEviction {
     if (zone === undefined)
       this.zones.set(
         name,
-        (zone = { state: 'Initial', waiting: [], rate: this.limits.rates.normal, tokens: 1, filledMs: this.context.nowMs() }),
+        (zone = { state: 'Initial', waiting: new Set(), rate: this.limits.rates.normal, tokens: 1, filledMs: this.context.nowMs() }),
       );
     return zone;
   }
@@ -156,11 +158,6 @@ function evictingTaints(node: Node): readonly Taint[] {
   return (node.spec?.taints ?? []).filter(
     ({ key, effect }) => effect === 'NoExecute' && (key === notReadyTaint || key === unreachableTaint),
   );
-}
-
-function dequeue(zone: Zone, name: string): void {
-  const at = zone.waiting.indexOf(name);
-  if (at >= 0) zone.waiting.splice(at, 1);
 }
 
 /** Ignores API and network errors. The next check of the node retries. */
