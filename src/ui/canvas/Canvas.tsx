@@ -1,6 +1,6 @@
 // The picture of the cluster: React Flow carries the machines, panning, zooming and choosing; wires lie under them, pods and letters above.
 import '@xyflow/react/dist/base.css';
-import { lazy, Suspense, useCallback, useEffect, useMemo, useRef } from 'react';
+import { lazy, Suspense, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { ReactFlow, ReactFlowProvider, ViewportPortal, useReactFlow, type Node, type NodeChange } from '@xyflow/react';
 import { useTranslation } from 'react-i18next';
 import { scene, useScene } from '../store/scene-store.ts';
