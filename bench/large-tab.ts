@@ -14,6 +14,8 @@ export async function measureLargeTab(): Promise<Record<string, number>> {
   try {
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
     page.setDefaultTimeout(0);
+    // Without a time limit, a broken page would be awaited forever.
+    page.on('pageerror', ({ message }) => void page.close({ reason: message }));
     const began = performance.now();
     await page.goto(`${url}?nodes=${nodes}`);
     await page.locator(`[aria-label="w${nodes}-k8s: Ready"]`).waitFor();

@@ -74,14 +74,17 @@ export function measureScheduler(): Record<string, number> {
     });
   }
   const volumes = { needs: () => undefined, plan: () => 'these pods have no claims' };
-  const view: ClusterView = { cache, volumes, namespaceLabels: () => ({}), services: () => [], controllerOf: () => undefined };
+  // As in a Deployment, the pods have an owner, so the scheduler also spreads them.
+  const labels = { app: 'web' };
+  const owner = { apiVersion: 'apps/v1', kind: 'ReplicaSet', metadata: { name: 'web' }, spec: { selector: { matchLabels: labels } } };
+  const view: ClusterView = { cache, volumes, namespaceLabels: () => ({}), services: () => [], controllerOf: () => owner };
   const spec: Pod['spec'] = { containers: [{ name: 'c', image: 'nginx', resources: { requests: { cpu: '100m', memory: '500Mi' } } }] };
   const beganMs = cpuMs();
   for (let index = 0, start = 0; index < pods; index++) {
     const info = cache.describe({
       apiVersion: 'v1',
       kind: 'Pod',
-      metadata: { name: `p${index}`, namespace: 'default', uid: `${index}` },
+      metadata: { name: `p${index}`, namespace: 'default', uid: `${index}`, labels },
       spec,
     });
     const { feasible, looked } = decideFeasible(info, view, new Map(), start);

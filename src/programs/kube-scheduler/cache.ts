@@ -19,9 +19,10 @@ export class SchedulerCache {
   private readonly podsOfUnknownNodes = new Map<string, Map<string, PodInfo>>();
   private readonly groupIds = new Map<string, LabelGroup>();
   readonly images = new Map<string, ImageState>();
-  /** How many pods have required anti-affinity, or any affinity: plugins skip their work while there is none. */
+  /** How many pods have required anti-affinity: plugins skip their work while there is none. */
   antiAffinityPods = 0;
-  affinityPods = 0;
+  /** The node of each pod with any affinity, by uid. */
+  private readonly affinityPods = new Map<string, string>();
 
   /** All nodes, zones taking turns, so that a prefix of the list is spread over zones. */
   nodes(): readonly NodeInfo[] {
@@ -38,6 +39,11 @@ export class SchedulerCache {
       this.orderStale = false;
     }
     return this.order;
+  }
+
+  /** The nodes that have a pod with any affinity. */
+  nodesWithAffinity(): readonly NodeInfo[] {
+    return [...new Set(this.affinityPods.values())].flatMap((name) => this.byName.get(name) ?? []);
   }
 
   node(name: string): NodeInfo | undefined {
@@ -134,7 +140,7 @@ export class SchedulerCache {
 
   private place(info: PodInfo, node: string, assumed: boolean): void {
     this.placed.set(info.uid, { info, node, assumed });
-    this.affinityPods += info.hasAffinity ? 1 : 0;
+    if (info.hasAffinity) this.affinityPods.set(info.uid, node);
     this.antiAffinityPods += info.requiredAntiAffinity.length > 0 ? 1 : 0;
     const target = this.byName.get(node);
     if (target !== undefined) target.addPod(info);
@@ -145,7 +151,7 @@ export class SchedulerCache {
     const entry = this.placed.get(uid);
     if (entry === undefined) return;
     this.placed.delete(uid);
-    this.affinityPods -= entry.info.hasAffinity ? 1 : 0;
+    this.affinityPods.delete(uid);
     this.antiAffinityPods -= entry.info.requiredAntiAffinity.length > 0 ? 1 : 0;
     this.byName.get(entry.node)?.removePod(uid);
     this.podsOfUnknownNodes.get(entry.node)?.delete(uid);

@@ -62,9 +62,8 @@ export const interPodAffinity: Plugin = {
     weight: 2,
     prepare: (pod: PodInfo, view: ClusterView): Counts | undefined => {
       const own = pod.preferredAffinity.length > 0 || pod.preferredAntiAffinity.length > 0;
-      if (!own && view.cache.affinityPods === 0) return undefined;
       const scores: Counts = new Map();
-      for (const node of view.cache.nodes()) {
+      for (const node of own ? view.cache.nodes() : view.cache.nodesWithAffinity()) {
         if (own) {
           for (const { group, all } of node.groups.values()) {
             for (const { term, weight } of pod.preferredAffinity)
