@@ -66,8 +66,8 @@ function check(id: string): readonly string[] {
 const counts = { passed: 0, failed: 0 };
 for (const id of positionals.length > 0 ? positionals : folders.keys()) {
   if (values.stamp) {
-    const korean = filesOf(id)['ko.md'] ?? '';
-    writeFileSync(`${folders.get(id)}/ko.md`, korean.replace(/^based_on: .*$/m, `based_on: '${fingerprintOf(id)}'`));
+    const korean = (filesOf(id)['ko.md'] ?? '').replace(/^based_on: .*\n/m, '');
+    writeFileSync(`${folders.get(id)}/ko.md`, korean.replace('\n---\n', `\nbased_on: '${fingerprintOf(id)}'\n---\n`));
     continue;
   }
   const failures = check(id);
