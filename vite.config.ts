@@ -9,7 +9,14 @@ export default defineConfig({
   plugins: [react(), standaloneScripts(), offlinePlugin()],
   worker: {
     format: 'es',
-    rolldownOptions: { checks: { pluginTimings: false }, output: { comments: { annotation: false } } },
+    rolldownOptions: {
+      checks: { pluginTimings: false },
+      output: {
+        comments: { annotation: false },
+        // WebKit runs a worker's entry a second time if another chunk imports it, so the entry must hold no shared code (decision 211).
+        codeSplitting: { groups: [{ name: 'simulation', tags: ['$initial'], test: (id) => !id.endsWith('worker.main.ts') }] },
+      },
+    },
   },
   css: { modules: { localsConvention: 'camelCaseOnly' } },
   build: {

@@ -20,7 +20,7 @@ export function measureChunks(): Record<string, number> {
   const named = (pattern: RegExp): readonly string[] => assets.filter((name) => pattern.test(name)).map((name) => `assets/${name}`);
   return {
     firstChunkGzipKiB: gzipKiB([...first].map((key) => (manifest[key] as Manifest[string]).file)),
-    workerChunkGzipKiB: gzipKiB(named(/^worker\.main-.*\.js$/)),
+    workerChunkGzipKiB: gzipKiB(named(/^simulation-.*\.js$/)),
     toolsChunkGzipKiB: gzipKiB(named(/^tools-.*\.js$/)),
   };
 }
