@@ -29,7 +29,15 @@ function isTask(type) {
   return type.symbol?.name === 'Generator';
 }
 
+/** Whether this is `a < b ? -1 : 1` in a comparator. It never says "equal", so each engine orders ties in its own way. */
+function ignoresTies(node) {
+  if (!ts.isConditionalExpression(node) || ![node.whenTrue, node.whenFalse].every((side) => /^-?1$/.test(side.getText()))) return false;
+  const method = ts.findAncestor(node, ts.isFunctionLike)?.parent.expression?.name?.text;
+  return / [<>]=? /.test(node.condition.getText()) && (method === 'sort' || method === 'toSorted');
+}
+
 function visit(file, node) {
+  if (ignoresTies(node)) report(file, node, 'the order of ties depends on the engine: use ascending() of api/meta/order.ts');
   if (ts.isExpressionStatement(node)) {
     let expression = node.expression;
     if (ts.isVoidExpression(expression)) expression = expression.expression;

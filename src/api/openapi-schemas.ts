@@ -1,4 +1,5 @@
 // Turns the structure of API objects into OpenAPI v2 and v3 schemas.
+import { ascending } from './meta/order.ts';
 import { describe } from './meta/descriptions.ts';
 import { definedFields, nonEmpty, omitEmpty } from './meta/defined-fields.ts';
 import { enumOf, unionFacts, factsOf } from './meta/structure-facts.ts';
@@ -232,5 +233,5 @@ export function schemasOf(roots: Iterable<string>, dialect: OpenApiDialect): Rea
       schemas[full] = looseSchemas[full] ?? {};
     } else schemas[fullDefinitionName(name)] = definitionSchema(definitionOf(name), dialect, wanted);
   }
-  return Object.fromEntries(Object.entries(schemas).sort(([a], [b]) => (a < b ? -1 : 1)));
+  return Object.fromEntries(Object.entries(schemas).sort(([a], [b]) => ascending(a, b)));
 }

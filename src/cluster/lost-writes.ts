@@ -1,4 +1,5 @@
 // Computes the writes that restoring a snapshot loses.
+import { ascending } from '../api/meta/order.ts';
 
 export interface LostWrite {
   readonly key: string;
@@ -31,5 +32,5 @@ export function lostWrites(
       lost.push({ key, what: isNew ? 'created' : change, revision: last.revision });
     }
   }
-  return lost.sort((a, b) => (a.key < b.key ? -1 : 1));
+  return lost.sort((a, b) => ascending(a.key, b.key));
 }

@@ -1,4 +1,5 @@
 // On-call incidents: which one is today's, the streak of days, and what an outage has cost. Days count from 1970-01-01 in UTC.
+import { ascending } from '../api/meta/order.ts';
 import type { LessonView } from './judge.ts';
 import type { Lesson } from './lesson.ts';
 
@@ -11,7 +12,7 @@ export function provenSeeds({ setup }: Lesson): readonly number[] {
 
 /** The same for everyone. Every incident comes once before any comes again, then with its next seed. Undefined without incidents. */
 export function incidentOfDay(incidents: readonly Lesson[], day: number): { readonly lesson: Lesson; readonly seed: number } | undefined {
-  const lesson = incidents.toSorted((a, b) => (a.id < b.id ? -1 : 1))[day % incidents.length];
+  const lesson = incidents.toSorted((a, b) => ascending(a.id, b.id))[day % incidents.length];
   if (lesson === undefined) return undefined;
   const seeds = provenSeeds(lesson);
   return { lesson, seed: seeds[Math.floor(day / incidents.length) % seeds.length] as number };

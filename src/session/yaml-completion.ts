@@ -1,4 +1,5 @@
 // Offers the editor the field names and values that fit at a position in a manifest.
+import { ascending } from '../api/meta/order.ts';
 import { enumOf } from '../api/meta/structure-facts.ts';
 import { findDefinition, findKindDefinition, type Definition, type Field, type Shape } from '../api/meta/structure.ts';
 
@@ -62,7 +63,7 @@ export function completeYaml(text: string, lineNumber: number, column: number): 
   const used = siblings(lines, at, keyColumn);
   return [...home.fields.values()]
     .filter((field) => !used.has(field.name) && field.name !== 'status' && field.name !== 'managedFields')
-    .sort((a, b) => Number(b.required) - Number(a.required) || (a.name < b.name ? -1 : 1))
+    .sort((a, b) => Number(b.required) - Number(a.required) || ascending(a.name, b.name))
     .map((field) => ({
       label: field.name,
       insert: insertOf(field, keyColumn),

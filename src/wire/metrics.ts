@@ -98,7 +98,7 @@ export function family(type: Family['type'], name: string, help: string, samples
 }
 
 export function metricsText(families: readonly Family[]): string {
-  const nonEmpty = families.filter(({ samples }) => samples.length > 0).sort((a, b) => (a.name < b.name ? -1 : 1));
+  const nonEmpty = families.filter(({ samples }) => samples.length > 0).sort((a, b) => ascending(a.name, b.name));
   return nonEmpty
     .map(({ name, type, help, samples }) => `# HELP ${name} ${escaped(help)}\n# TYPE ${name} ${type}\n${samplesText(name, samples)}`)
     .join('');

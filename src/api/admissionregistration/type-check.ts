@@ -1,5 +1,6 @@
 // Type checking of a ValidatingAdmissionPolicy: its expressions against the fields of the kinds that it matches. Problems become warnings
 // in the policy's status, as k8s.io/apiserver/pkg/admission/plugin/policy/validating/typechecking.go writes them.
+import { ascending } from '../meta/order.ts';
 import type { Compiled } from '../cel/environment.ts';
 import { bool, bytes, double, dyn, int, listOf, mapOf, objectOf, string, timestamp, type CelType } from '../cel/types.ts';
 import type { ExpressionWarning } from '../generated/admissionregistration-v1.ts';
@@ -59,7 +60,7 @@ function matchedTypes(spec: PolicySpec): readonly CheckedType[] {
           if (found.size < maxTypes) found.set(text, { text, type: typeOfDefinition(definition) });
         }
   }
-  return [...found.values()].sort((a, b) => (a.text < b.text ? -1 : 1));
+  return [...found.values()].sort((a, b) => ascending(a.text, b.text));
 }
 
 const known = new Map<string, CelType>();

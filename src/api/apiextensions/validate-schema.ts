@@ -1,4 +1,5 @@
 // Validates a CRD's schema: it must be structural, its defaults must fit, and its patterns and rules must compile.
+import { ascending } from '../meta/order.ts';
 import type { JSONSchemaProps, ValidationRule } from '../generated/apiextensions-v1.ts';
 import type { Json } from '../meta/object.ts';
 import { compileRegex } from '../regex/regex.ts';
@@ -105,7 +106,7 @@ function checkCombinations(schema: JSONSchemaProps, path: string, errors: FieldE
 }
 
 const sorted = <T>(record: Readonly<Record<string, T>> | undefined): readonly (readonly [string, T])[] =>
-  Object.entries(record ?? {}).sort(([a], [b]) => (a < b ? -1 : 1));
+  Object.entries(record ?? {}).sort(([a], [b]) => ascending(a, b));
 
 function checkKeywords(schema: JSONSchemaProps, path: string, errors: FieldErrors): void {
   const given = schema as Readonly<Record<string, unknown>>;
@@ -235,7 +236,7 @@ function checkDefaults(node: SchemaNode, path: string, errors: FieldErrors, isRo
     else checkDefault(node, value, `${path}.default`, errors);
   }
   if (!node.hasDefaults) return;
-  for (const [name, each] of [...node.properties].sort(([a], [b]) => (a < b ? -1 : 1)))
+  for (const [name, each] of [...node.properties].sort(([a], [b]) => ascending(a, b)))
     checkDefaults(each, `${path}.properties[${name}]`, errors, false);
   if (node.items !== undefined) checkDefaults(node.items, `${path}.items`, errors, false);
   if (node.additional instanceof SchemaNode) checkDefaults(node.additional, `${path}.additionalProperties`, errors, false);
@@ -284,7 +285,7 @@ function checkRules(node: SchemaNode, path: string, errors: FieldErrors, isRoot:
     if (rule.rule.rule.trim().includes('\n') && (rule.rule.message ?? '') === '')
       errors.push(required(`${at}.message`, 'message must be specified if rule contains line breaks'));
   }
-  for (const [name, each] of [...node.properties].sort(([a], [b]) => (a < b ? -1 : 1)))
+  for (const [name, each] of [...node.properties].sort(([a], [b]) => ascending(a, b)))
     checkRules(each, `${path}.properties[${name}]`, errors, false, uncorrelatable);
   if (node.items !== undefined)
     checkRules(node.items, `${path}.items`, errors, false, uncorrelatable ?? (node.listType === 'atomic' ? path : undefined));

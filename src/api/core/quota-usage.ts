@@ -1,4 +1,5 @@
 // An object's quota usage and scopes, shared by admission and the quota controller (pkg/quota/v1/evaluator/core).
+import { ascending } from '../meta/order.ts';
 import type { Container, ResourceQuotaSpec, PersistentVolumeClaimSpec, PodSpec, ServiceSpec } from '../generated/core-v1.ts';
 import type { ApiObject } from '../meta/object.ts';
 import { addQuantity, compareQuantity, quantityFromWhole, quantityOf, type Quantity, type ResourceList } from '../meta/quantity.ts';
@@ -194,6 +195,6 @@ export function missingConstraints(spec: PodSpec, hard: readonly string[]): read
         .map((container) => container.name),
     }))
     .filter(({ without }) => without.length > 0)
-    .sort((a, b) => (a.name < b.name ? -1 : 1))
+    .sort((a, b) => ascending(a.name, b.name))
     .map(({ name, without }) => `${name} for: ${[...new Set(without)].sort().join(',')}`);
 }

@@ -1,4 +1,5 @@
 // Matches claims with volumes, for the binder controller and the scheduler (component-helpers' FindMatchingVolume).
+import { ascending } from '../meta/order.ts';
 import type { PersistentVolume, PersistentVolumeClaim } from '../generated/core-v1.ts';
 import type { Labels } from '../meta/compiled-selector.ts';
 import { matchesLabelSelector } from '../meta/labels.ts';
@@ -81,6 +82,6 @@ export function findVolume(
   );
   return free.sort(
     (one, other) =>
-      compareQuantity(storageOf(one.spec.capacity), storageOf(other.spec.capacity)) || (one.metadata.name < other.metadata.name ? -1 : 1),
+      compareQuantity(storageOf(one.spec.capacity), storageOf(other.spec.capacity)) || ascending(one.metadata.name, other.metadata.name),
   )[0];
 }

@@ -90,7 +90,7 @@ export function toSelector(selector: LabelSelector | undefined): Selector {
 
 export function mapToSelector(labels: Labels | undefined): Selector {
   return Object.entries(labels ?? {})
-    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .sort(([a], [b]) => ascending(a, b))
     .map(([key, value]) => ({ key, operator: '=', values: [value] }));
 }
 

@@ -1,4 +1,5 @@
 // SHA-256 (FIPS 180-4), and the ending that kubectl and kustomize put on the names of generated ConfigMaps and Secrets.
+import { ascending } from './order.ts';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { encodeUtf8 } from './base64.ts';
@@ -26,7 +27,7 @@ export function generatedNameHash(object: {
   const sorted = (map: unknown): unknown =>
     map === undefined
       ? null
-      : Object.fromEntries(Object.entries(map as Readonly<Record<string, unknown>>).sort(([a], [b]) => (a < b ? -1 : 1)));
+      : Object.fromEntries(Object.entries(map as Readonly<Record<string, unknown>>).sort(([a], [b]) => ascending(a, b)));
   const text = JSON.stringify({
     ...definedFields({ binaryData: object.binaryData === undefined ? undefined : sorted(object.binaryData) }),
     data: sorted(object.data),

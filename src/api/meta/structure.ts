@@ -1,4 +1,5 @@
 // The structure of every API object, from the generated text and the facts beside it: looked up by name, read lazily, and never changed.
+import { ascending } from './order.ts';
 import { structureText } from '../generated/structure-text.ts';
 import { structTypes } from '../vendor/field-facts.ts';
 import { wardleStructure } from '../wardle/structure.ts';
@@ -128,7 +129,7 @@ function readTexts(text: string): ReadonlyMap<string, string> {
 }
 
 export function definitionNames(): readonly string[] {
-  return [...texts.keys()].sort((a, b) => (a < b ? -1 : 1));
+  return [...texts.keys()].sort((a, b) => ascending(a, b));
 }
 
 /** By short or full name. */

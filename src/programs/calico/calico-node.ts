@@ -1,4 +1,5 @@
 // calico-node runs on every node. It maintains routes to the other nodes' pod CIDRs and enforces network policies.
+import { ascending } from '../../api/meta/order.ts';
 import type { Node } from '../../api/generated/core-v1.ts';
 import { refs } from '../../client/resources.ts';
 import type { Host, PrivilegedHost, Program, Route } from '../../kernel/host.ts';
@@ -98,7 +99,7 @@ export function computeRoutes(nodes: readonly Node[], self: string): readonly Ro
     if (node.metadata.name === self || destination === undefined || destination === '' || via === undefined) continue;
     routes.push({ destination, via, owner: 'calico' });
   }
-  return routes.sort((a, b) => (a.destination < b.destination ? -1 : 1));
+  return routes.sort((a, b) => ascending(a.destination, b.destination));
 }
 
 function internalAddress(node: Node): string | undefined {

@@ -1,4 +1,5 @@
 // Compiles NetworkPolicies for one node into a packet filter for each selected pod. Pure.
+import { ascending } from '../../api/meta/order.ts';
 import type { LabelSelector } from '../../api/generated/meta-v1.ts';
 import type { NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort } from '../../api/generated/networking-v1.ts';
 import { definedFields } from '../../api/meta/defined-fields.ts';
@@ -35,7 +36,7 @@ export function computeFilters(state: PolicyState): readonly PacketFilter[] {
     if (ingress === undefined && egress === undefined) continue;
     filters.push({ address: pod.address, ...definedFields({ ingress, egress }) });
   }
-  return filters.sort((a, b) => (a.address < b.address ? -1 : 1));
+  return filters.sort((a, b) => ascending(a.address, b.address));
 }
 
 class PolicyCompiler {
@@ -46,7 +47,7 @@ class PolicyCompiler {
 
   constructor(state: PolicyState) {
     this.#state = state;
-    for (const policy of [...state.policies].sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1))) {
+    for (const policy of [...state.policies].sort((a, b) => ascending(nameOf(a), nameOf(b)))) {
       const namespace = policy.metadata.namespace ?? '';
       const list = this.#byNamespace.get(namespace);
       if (list === undefined) this.#byNamespace.set(namespace, [policy]);

@@ -1,4 +1,5 @@
 // Starts a member from its data directory. Without one, it founds a new cluster or joins an existing one.
+import { ascending } from '../../api/meta/order.ts';
 import type { Host } from '../../kernel/host.ts';
 import { NetworkError } from '../../kernel/network/network-error.ts';
 import type { Task } from '../../kernel/task.ts';
@@ -72,7 +73,7 @@ function found(wal: Wal, initial: readonly EtcdMember[], own: EtcdMember, remote
   if (known !== undefined) rejectReusedId(known);
   const clusterId = clusterIdOf(initial.map((member) => member.id));
   wal.create({ memberId: own.id, clusterId });
-  const ordered = [...initial].sort((a, b) => (a.id < b.id ? -1 : 1));
+  const ordered = [...initial].sort((a, b) => ascending(a.id, b.id));
   const entries = ordered.map((member, i): Entry => changeEntry(i + 1, 1, 'add-voter', { change: 'add', member: { ...member, name: '' } }));
   const hardState = { term: 1, vote: '', commit: entries.length };
   wal.saveEntries(entries);

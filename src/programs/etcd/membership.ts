@@ -1,4 +1,5 @@
 // The cluster's members with their ids and addresses, and the ids of removed members.
+import { ascending } from '../../api/meta/order.ts';
 import type { EtcdMember } from '../../wire/etcd-rpc.ts';
 import { digest } from '../../wire/tls-handshake.ts';
 import type { MemberChange, Request } from './request.ts';
@@ -44,7 +45,7 @@ export class Membership {
 
   list(): readonly EtcdMember[] {
     const all = this.assumed.size === 0 ? this.members : new Map([...this.assumed, ...this.members]);
-    return [...all.values()].sort((a, b) => (a.id < b.id ? -1 : 1));
+    return [...all.values()].sort((a, b) => ascending(a.id, b.id));
   }
   /** Whether a member already uses one of these URLs. */
   hasPeerUrl(urls: readonly string[]): boolean {

@@ -1,4 +1,5 @@
 // flanneld runs on every node. It writes the node's pod subnet to a file and maintains routes to the other nodes' pods.
+import { ascending } from '../../api/meta/order.ts';
 import type { Node } from '../../api/generated/core-v1.ts';
 import { isRequestError } from '../../client/api-error.ts';
 import { startInformer } from '../../client/informer.ts';
@@ -21,7 +22,7 @@ function computeTunnels(nodes: readonly Node[], own: string): readonly Route[] {
     const [destination = '', via] = [node.spec?.podCIDR, addressOf(node)];
     if (node.metadata.name !== own && destination !== '' && via !== undefined) routes.push({ destination, via, owner: 'flannel' });
   }
-  return routes.sort((a, b) => (a.destination < b.destination ? -1 : 1));
+  return routes.sort((a, b) => ascending(a.destination, b.destination));
 }
 
 class Agent {

@@ -1,5 +1,6 @@
 // Which backend an ingress controller sends a request to: hosts and paths as networking.k8s.io/v1 defines them, nginx's way where that
 // leaves a choice.
+import { ascending } from '../../api/meta/order.ts';
 import type { HTTPIngressPath, Ingress, IngressBackend } from '../../api/generated/networking-v1.ts';
 
 export interface Route {
@@ -16,7 +17,7 @@ export interface Route {
 /** The routes of all ingresses, oldest first. For the same host and path the oldest wins. */
 export function computeRoutes(ingresses: readonly Ingress[]): readonly Route[] {
   const age = ({ metadata }: Ingress): string => `${metadata.creationTimestamp ?? ''} ${metadata.namespace ?? ''}/${metadata.name}`;
-  const sorted = [...ingresses].sort((a, b) => (age(a) < age(b) ? -1 : 1));
+  const sorted = [...ingresses].sort((a, b) => ascending(age(a), age(b)));
   return sorted.flatMap((ingress) => {
     const { name, namespace = 'default', annotations = {} } = ingress.metadata;
     const route = (host: string, path: Pick<HTTPIngressPath, 'path' | 'pathType' | 'backend'>): Route => ({

@@ -1,4 +1,5 @@
 // kube-apiserver's /metrics. Names, labels and stability follow upstream's reference; only simulated values are included.
+import { ascending } from '../../api/meta/order.ts';
 import type { Host } from '../../kernel/host.ts';
 import { countUpTo, Histogram, family, latencyBounds, processFamilies, Counter, type Family, type Sample } from '../../wire/metrics.ts';
 import { buildFamily } from '../images/build-info.ts';
@@ -122,7 +123,7 @@ function flowFamilies(flowControl: FlowControl, inFlightRequests: ReadonlySet<Re
       'gauge',
       'apiserver_flowcontrol_nominal_limit_seats',
       '[BETA] Seats of each priority level.',
-      limits.sort((a, b) => ((a.labels?.['priority_level'] ?? '') < (b.labels?.['priority_level'] ?? '') ? -1 : 1)),
+      limits.sort((a, b) => ascending(a.labels?.['priority_level'] ?? '', b.labels?.['priority_level'] ?? '')),
     ),
     family(
       'counter',
@@ -144,7 +145,7 @@ function objectFamilies(hub: WatchHub, table: ResourceTable): readonly Family[] 
     const value = sizes.get(`/registry/${storagePrefix}/`);
     if (value !== undefined && !found.has(storagePrefix)) found.set(storagePrefix, { group, resource, value });
   }
-  const rows = [...found.values()].sort((a, b) => (`${a.group}/${a.resource}` < `${b.group}/${b.resource}` ? -1 : 1));
+  const rows = [...found.values()].sort((a, b) => ascending(`${a.group}/${a.resource}`, `${b.group}/${b.resource}`));
   return [
     family(
       'gauge',

@@ -1,4 +1,5 @@
 // kube-controller-manager's /metrics. Names, labels and stability follow upstream's reference; only simulated values are included.
+import { ascending } from '../../api/meta/order.ts';
 import type { WorkQueue } from '../../client/contract.ts';
 import { leaderFamily, requestsFamily } from '../../client/client-metrics.ts';
 import type { Host } from '../../kernel/host.ts';
@@ -45,7 +46,7 @@ export function controllerManagerMetrics(host: Host, { startedMs, leads, request
 /** Groups the queues, because two controllers may use the same name (those for certificates do). */
 function byName(queues: readonly WorkQueue[]): ReadonlyMap<string, readonly WorkQueue[]> {
   const found = new Map<string, WorkQueue[]>();
-  for (const queue of [...queues].sort((a, b) => (a.name < b.name ? -1 : 1))) {
+  for (const queue of [...queues].sort((a, b) => ascending(a.name, b.name))) {
     const known = found.get(queue.name);
     if (known === undefined) found.set(queue.name, [queue]);
     else known.push(queue);

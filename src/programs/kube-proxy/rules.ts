@@ -1,4 +1,5 @@
 // Which NAT rules a node needs for the cluster's Services. Pure.
+import { ascending } from '../../api/meta/order.ts';
 import { sameJson } from '../../api/meta/equality.ts';
 import type { Service, ServicePort } from '../../api/generated/core-v1.ts';
 import type { EndpointSlice } from '../../api/generated/discovery-v1.ts';
@@ -111,7 +112,7 @@ function backendsOf(slices: readonly EndpointSlice[], portName: string, protocol
       });
     }
   }
-  return [...found.values()].sort((a, b) => (a.address < b.address ? -1 : 1));
+  return [...found.values()].sort((a, b) => ascending(a.address, b.address));
 }
 
 /** The ready backends, or else the terminating ones that still serve. */

@@ -1,4 +1,5 @@
 // kubeadm: a cluster's life cycle as commands on its machines.
+import { ascending } from '../../api/meta/order.ts';
 import { isApiError } from '../../client/api-error.ts';
 import type { ExitCode, PrivilegedHost, Program } from '../../kernel/host.ts';
 import { NetworkError } from '../../kernel/network/network-error.ts';
@@ -49,7 +50,7 @@ Usage:
 
 Available Commands:
 ${[...commands]
-  .sort((a, b) => (a.words < b.words ? -1 : 1))
+  .sort((a, b) => ascending(a.words, b.words))
   .map(({ words, help }) => `  ${words.padEnd(26)} ${help}`)
   .join('\n')}
 `;

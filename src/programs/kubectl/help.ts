@@ -1,4 +1,5 @@
 // The output of `--help`. Long descriptions are our own, shorter ones.
+import { ascending } from '../../api/meta/order.ts';
 import { globalFlags, type Command } from './command.ts';
 import { rootGroups } from './command-groups.ts';
 import type { FlagSpec } from './flags.ts';
@@ -24,7 +25,7 @@ function list(commands: readonly Command[]): string {
 
 function flagsText(flags: readonly FlagSpec[]): string {
   return [...flags]
-    .sort((a, b) => (a.name < b.name ? -1 : 1))
+    .sort((a, b) => ascending(a.name, b.name))
     .map((spec) => {
       const value = defaultText(spec);
       return `    ${spec.short === undefined || spec.short === '' ? '' : `-${spec.short}, `}--${spec.name}=${value}:\n\t${spec.usage}\n`;

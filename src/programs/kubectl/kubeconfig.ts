@@ -1,4 +1,5 @@
 // The kubeconfig file: reading it as client-go's clientcmd does, and writing it back for `kubectl config`.
+import { ascending } from '../../api/meta/order.ts';
 import { definedFields, nonEmpty, omitEmpty } from '../../api/meta/defined-fields.ts';
 import { packageVersion } from '../images/releases.ts';
 import { decodeBase64 } from '../../api/meta/base64.ts';
@@ -201,7 +202,7 @@ const alwaysWritten = new Set(['server', 'cluster', 'user']);
 export function canonical(document: Fields): Fields {
   const { apiVersion: _a, kind: _k, preferences, clusters: _c, users: _u, contexts: _x, 'current-context': current, ...rest } = document;
   const written = (list: List): unknown => {
-    const entries = [...entriesOf(document, list)].sort((a, b) => (text(a['name']) < text(b['name']) ? -1 : 1));
+    const entries = [...entriesOf(document, list)].sort((a, b) => ascending(text(a['name']), text(b['name'])));
     if (entries.length === 0) return null;
     return entries.map((entry) => {
       const from = (entry[innerOf[list]] ?? {}) as Fields;

@@ -1,4 +1,5 @@
 // Scrapes every node's kubelet, with staggered starts.
+import { ascending } from '../../api/meta/order.ts';
 import type { Node } from '../../api/generated/core-v1.ts';
 import type { Informer } from '../../client/contract.ts';
 import { klog } from '../../client/klog.ts';
@@ -27,7 +28,7 @@ export class Scraper {
 
   /** One round over all nodes. */
   *scrape(): Task<Batch> {
-    const nodes = [...this.nodes.list()].sort((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1));
+    const nodes = [...this.nodes.list()].sort((a, b) => ascending(a.metadata.name, b.metadata.name));
     const found = new Map<string, Point>();
     const pods = new Map<string, ReadonlyMap<string, Point>>();
     const answers = this.host.tasks.mailbox<Batch | undefined>();

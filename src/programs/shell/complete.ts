@@ -1,5 +1,6 @@
 // Tab: commands, files, and the words of programs whose command line is known. Pure: it sees the shell's state, the disk and the cluster's
 // object names.
+import { ascending } from '../../api/meta/order.ts';
 import type { Disk } from '../../kernel/host.ts';
 import { absolutePath, entriesOf, isFile, isFolder } from './files.ts';
 
@@ -229,5 +230,5 @@ function takenArguments(
 
 function resourceTypes({ cluster }: CompletionContext): readonly Option[] {
   const types = new Map(cluster?.resources.map((each) => [each.plural, each.kind]));
-  return [...types].sort(([a], [b]) => (a < b ? -1 : 1)).map(([text, about]) => ({ text, about }));
+  return [...types].sort(([a], [b]) => ascending(a, b)).map(([text, about]) => ({ text, about }));
 }

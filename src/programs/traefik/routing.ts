@@ -1,4 +1,5 @@
 // Chooses the rule of an HTTPRoute for a request, by the precedence of the Gateway API, and applies the rule's filters.
+import { ascending } from '../../api/meta/order.ts';
 import { queryText } from '../../client/service-proxy.ts';
 import type { HttpRequest, HttpResponse } from '../../wire/http.ts';
 import type { HeaderChange, HttpRoute, Listener, Match, Reference, Rule, UrlChange } from './gateway-api.ts';
@@ -48,7 +49,7 @@ function rankMatch({ path: { type, value = '/' } = {}, method, headers = [], que
 export function chooseRule(routes: readonly HttpRoute[], request: HttpRequest): Choice | undefined {
   const age = ({ metadata }: HttpRoute): string => `${metadata.creationTimestamp} ${metadata.namespace}/${metadata.name}`;
   const choices: (Choice & { readonly rank: readonly number[] })[] = [];
-  for (const route of [...routes].sort((a, b) => (age(a) < age(b) ? -1 : 1))) {
+  for (const route of [...routes].sort((a, b) => ascending(age(a), age(b)))) {
     const hosts = (route.spec.hostnames?.length ? route.spec.hostnames : ['']).filter((each) => coversHost(each, hostOf(request)));
     if (hosts.length === 0) continue;
     const hostRank = Math.max(...hosts.map(rankHost));

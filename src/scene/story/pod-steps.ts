@@ -1,4 +1,5 @@
 // The part of a story in which pods find their nodes and start: told for one of them, counted for the others.
+import { ascending } from '../../api/meta/order.ts';
 import type { TraceEvent } from '../../kernel/world.ts';
 import type { TracedEvent } from '../describe-event.ts';
 import { listOf, shortImage, shortMachine, shortPod } from './names.ts';
@@ -156,7 +157,7 @@ export class PodSteps {
   private tellOthers(event: TraceEvent, scheduler: Thing): void {
     if (!this.teller.once('choose.others')) return;
     // By node, so that both lists of the sentence have the same order.
-    const others = [...this.pods].filter(([each]) => each !== this.hero).sort(([, a], [, b]) => (a < b ? -1 : 1));
+    const others = [...this.pods].filter(([each]) => each !== this.hero).sort(([, a], [, b]) => ascending(a, b));
     const server = this.teller.serverOf(event.machine, 'kube-scheduler');
     const nodes = listOf(others.map(([, node]) => shortMachine(node)));
     const params = { count: others.length, pods: others.map(([each]) => shortPod(each)).join(', '), nodes };

@@ -1,6 +1,7 @@
 // `npm run simulate -- --seeds 1..10000 --mixed` injects random faults under all checkers. `--preset ha` fixes the cluster, `--seed N`
 // replays one seed in detail, and `--planted` proves that the checkers catch planted bugs. It prints failing seeds (all with `--verbose`)
 // and totals, and exits with 1 on a violation. It shrinks the first failing seed and prints a link that opens the page at the violation.
+import { ascending } from '../../api/meta/order.ts';
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
@@ -169,7 +170,7 @@ class Summary {
     const list = (counts: ReadonlyMap<string, number>): string =>
       `${total(counts)}: ${
         [...counts]
-          .sort(([a], [b]) => (a < b ? -1 : 1))
+          .sort(([a], [b]) => ascending(a, b))
           .map(([name, count]) => `${count} ${name}`)
           .join(', ') || 'none'
       }`;

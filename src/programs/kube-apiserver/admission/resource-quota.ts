@@ -1,4 +1,5 @@
 // ResourceQuota: checks an object's usage against its namespace's quotas and records it there before the object is stored.
+import { ascending } from '../../../api/meta/order.ts';
 import { isInScopes, isTerminating, missingConstraints, usageOf, type Usage } from '../../../api/core/quota-usage.ts';
 import type { ResourceQuotaSpec, PodSpec } from '../../../api/generated/core-v1.ts';
 import {
@@ -104,7 +105,7 @@ function check(request: AdmissionRequest, quota: Quota, measured: Measured): Res
   if (missing.length > 0) throw forbidden(request, name, `failed quota: ${quota.metadata.name}: must specify ${missing.join('; ')}`);
   const asked = [...usage]
     .filter(([resource, value]) => hard[resource] !== undefined && value.nanos !== 0n)
-    .sort(([a], [b]) => (a < b ? -1 : 1));
+    .sort(([a], [b]) => ascending(a, b));
   if (asked.length === 0) return undefined;
   const used = quota.status?.used ?? {};
   const unknown = asked.filter(([resource]) => used[resource] === undefined);

@@ -1,4 +1,5 @@
 // The discovery documents: /api, /apis, each group version, and both at once (aggregated).
+import { ascending } from '../../../api/meta/order.ts';
 import type { APIResource } from '../../../api/generated/meta-v1.ts';
 import { encodeBase64Bytes } from '../../../api/meta/base64.ts';
 import { definedFields, omitEmpty } from '../../../api/meta/defined-fields.ts';
@@ -208,7 +209,7 @@ export class Discovery {
     return this.table
       .all()
       .filter((each) => each.declaration.group === group && each.declaration.version === version)
-      .sort((a, b) => (a.declaration.resource < b.declaration.resource ? -1 : 1));
+      .sort((a, b) => ascending(a.declaration.resource, b.declaration.resource));
   }
 
   private resourceList(group: string, version: string): unknown {

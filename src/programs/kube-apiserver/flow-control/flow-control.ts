@@ -1,4 +1,5 @@
 // API Priority and Fairness: each request belongs to a flow, each flow to a priority level, and a level has a limited number of seats.
+import { ascending } from '../../../api/meta/order.ts';
 import { memoizeByIdentity } from '../../../api/meta/memoize.ts';
 import type { FlowSchema, PriorityLevelConfigurationSpec } from '../../../api/generated/flowcontrol-v1.ts';
 import type { Host } from '../../../kernel/host.ts';
@@ -88,7 +89,7 @@ export class FlowControl {
       'PriorityLevelName, ActiveQueues, IsIdle, IsQuiescing, WaitingRequests, ExecutingRequests, ' +
       'DispatchedRequests, RejectedRequests, TimedoutRequests, CancelledRequests';
     const rows = [...this.levels.values()]
-      .sort((a, b) => (a.shape.name < b.shape.name ? -1 : 1))
+      .sort((a, b) => ascending(a.shape.name, b.shape.name))
       .map((level) =>
         [
           level.shape.name,

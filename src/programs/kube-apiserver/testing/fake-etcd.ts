@@ -1,4 +1,5 @@
 // An etcd of one member in memory, for tests of the API server alone: ranges, transactions, watches, leases that never end.
+import { ascending } from '../../../api/meta/order.ts';
 import type { Host, Program } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
 import type { Compare, KeyValue, RequestOp, ResponseOp, TxnRequest, WatchedEvent, WatchRequest } from '../../../wire/etcd-rpc.ts';
@@ -33,7 +34,7 @@ export const fakeEtcd: Program = {
           else view.delete(event.kv.key);
         }
       }
-      const found = [...view.values()].filter((kv) => inside(kv.key, r.key, r.rangeEnd)).sort((a, b) => (a.key < b.key ? -1 : 1));
+      const found = [...view.values()].filter((kv) => inside(kv.key, r.key, r.rangeEnd)).sort((a, b) => ascending(a.key, b.key));
       const limited = r.limit !== undefined && r.limit > 0 ? found.slice(0, r.limit) : found;
       return { header: header(), kvs: r.countOnly === true ? [] : limited, more: limited.length < found.length, count: found.length };
     };

@@ -1,4 +1,5 @@
 // ClusterRoles with an aggregation rule (admin, edit, view) get the rules of all roles that its selectors match.
+import { ascending } from '../../../api/meta/order.ts';
 import type { ClusterRole, PolicyRule } from '../../../api/generated/rbac-v1.ts';
 import { canonicalText } from '../../../api/meta/hash.ts';
 import { matchesSelector, toSelector } from '../../../api/meta/labels.ts';
@@ -24,7 +25,7 @@ export function startClusterRoleAggregationController(context: ControllerContext
       const matching = roles
         .list()
         .filter(({ metadata }) => metadata.name !== name && matchesSelector(toSelector(selector), metadata.labels));
-      for (const other of matching.sort((left, right) => (left.metadata.name < right.metadata.name ? -1 : 1))) {
+      for (const other of matching.sort((left, right) => ascending(left.metadata.name, right.metadata.name))) {
         for (const rule of other.rules ?? []) {
           const text = canonicalText(rule);
           if (!seen.has(text)) rules.push(rule);

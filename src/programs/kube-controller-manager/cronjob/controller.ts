@@ -1,4 +1,5 @@
 // The CronJob controller: creates a Job whenever the schedule is due.
+import { ascending } from '../../../api/meta/order.ts';
 import type { Job, CronJob } from '../../../api/generated/batch-v1.ts';
 import type { ObjectReference } from '../../../api/generated/core-v1.ts';
 import { definedFields } from '../../../api/meta/defined-fields.ts';
@@ -185,7 +186,7 @@ export function startCronJobController(context: ControllerContext): void {
           job.status?.conditions?.some((condition) => condition.type === type && condition.status === 'True') === true &&
           job.metadata.deletionTimestamp === undefined,
       );
-      finished.sort((left, right) => ((left.status?.startTime ?? '') < (right.status?.startTime ?? '') ? -1 : 1));
+      finished.sort((left, right) => ascending(left.status?.startTime ?? '', right.status?.startTime ?? ''));
       for (const { metadata } of finished.slice(0, Math.max(0, finished.length - limit))) yield* deleteJob(cron, metadata.name);
     }
   }

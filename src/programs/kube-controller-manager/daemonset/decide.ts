@@ -1,4 +1,5 @@
 // Which nodes should run a DaemonSet's pod, which pods to create or delete, and which old pods an update may replace now. Pure.
+import { ascending } from '../../../api/meta/order.ts';
 import { merged } from '../../../api/meta/merged.ts';
 import { memoizeByIdentity } from '../../../api/meta/memoize.ts';
 import type { DaemonSet, DaemonSetStatus } from '../../../api/generated/apps-v1.ts';
@@ -130,7 +131,7 @@ export function decidePods(
         continue;
       }
       if (surge && running.length === 2 && isUpdated(running[0] as Pod) !== isUpdated(running[1] as Pod)) continue;
-      running.sort((left, right) => ((left.metadata.creationTimestamp ?? '') < (right.metadata.creationTimestamp ?? '') ? -1 : 1));
+      running.sort((left, right) => ascending(left.metadata.creationTimestamp ?? '', right.metadata.creationTimestamp ?? ''));
       remove.push(...running.slice(1));
     } else for (const pod of here) if (!isTerminating(pod)) remove.push(pod);
   }
@@ -221,7 +222,7 @@ export function computeStatus(
     if (here.length === 0) continue;
     current++;
     const oldest = [...here].sort((left, right) =>
-      (left.metadata.creationTimestamp ?? '') < (right.metadata.creationTimestamp ?? '') ? -1 : 1,
+      ascending(left.metadata.creationTimestamp ?? '', right.metadata.creationTimestamp ?? ''),
     );
     const shown = oldest.find(isReady) ?? oldest[0];
     if (shown !== undefined && isReady(shown)) {

@@ -46,10 +46,10 @@ export function computeSubsets(service: Service, pods: readonly Pod[]): readonly
       omitEmpty({
         addresses: ready.sort(byIp),
         notReadyAddresses: notReady.sort(byIp),
-        ports: ports.sort((left, right) => (canonicalText(left) < canonicalText(right) ? -1 : 1)),
+        ports: ports.sort((left, right) => ascending(canonicalText(left), canonicalText(right))),
       }),
     )
-    .sort((left, right) => (canonicalText(left) < canonicalText(right) ? -1 : 1));
+    .sort((left, right) => ascending(canonicalText(left), canonicalText(right)));
 }
 
 export function hostnameFor(pod: Pod, service: Service): string | undefined {

@@ -1,4 +1,5 @@
 // Creates and deletes a Job's pods. Each pod has a finalizer until the Job has counted it.
+import { ascending } from '../../../api/meta/order.ts';
 import type { Job } from '../../../api/generated/batch-v1.ts';
 import type { Pod, PodTemplateSpec } from '../../../api/generated/core-v1.ts';
 import { ignoring, isNotFound } from '../../../client/api-error.ts';
@@ -54,7 +55,7 @@ export class JobPods {
       const rank = (pod: Pod): number => (pod.status?.phase === 'Running' ? 1 : 0);
       const sorted = [...count.active].sort(
         (left, right) =>
-          rank(left) - rank(right) || ((left.metadata.creationTimestamp ?? '') > (right.metadata.creationTimestamp ?? '') ? -1 : 1),
+          rank(left) - rank(right) || ascending(right.metadata.creationTimestamp ?? '', left.metadata.creationTimestamp ?? ''),
       );
       const errors = yield* this.removeAll(key, job, sorted.slice(0, surplus));
       return { created: 0, deleted: surplus - errors.length, error: errors[0] };

@@ -1,4 +1,5 @@
 // Deletes leftover pods: finished ones beyond a limit, pods of nodes that are gone, pods deleted before they had a node.
+import { ascending } from '../../../api/meta/order.ts';
 import type { Node, Pod } from '../../../api/generated/core-v1.ts';
 import type { ApiObject } from '../../../api/meta/object.ts';
 import { isNotFound, isRequestError } from '../../../client/api-error.ts';
@@ -25,7 +26,7 @@ export function startPodGcController(context: ControllerContext): void {
     const surplus = finished.length - threshold;
     if (threshold > 0 && surplus > 0) {
       const oldest = [...finished].sort((left, right) =>
-        (left.metadata.creationTimestamp ?? '') < (right.metadata.creationTimestamp ?? '') ? -1 : 1,
+        ascending(left.metadata.creationTimestamp ?? '', right.metadata.creationTimestamp ?? ''),
       );
       for (const pod of oldest.slice(0, surplus)) yield* collect(pod, undefined);
     }

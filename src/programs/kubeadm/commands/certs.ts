@@ -1,4 +1,5 @@
 // kubeadm certs check-expiration | renew NAME|all | certificate-key
+import { ascending } from '../../../api/meta/order.ts';
 import { civilTime } from '../../../api/meta/time.ts';
 import { readKubeconfig } from '../../../client/kubeconfig.ts';
 import type { ExitCode } from '../../../kernel/host.ts';
@@ -51,7 +52,7 @@ function entries(context: Context): readonly Entry[] {
     certificate: readCertificate(context, `${pkiFolder}/${spec.file}.crt`),
   }));
   const all = [...kubeconfigSpecs.map(({ file }) => conf(file)), ...leaf];
-  return all.sort((a, b) => (a.name < b.name ? -1 : 1));
+  return all.sort((a, b) => ascending(a.name, b.name));
 }
 
 const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];

@@ -1,4 +1,5 @@
 // Reads a cluster's versions and checks an upgrade against kubeadm's skew policy (phases/upgrade/policy.go).
+import { ascending } from '../../../api/meta/order.ts';
 import type { Pod } from '../../../api/generated/core-v1.ts';
 import type { ApiObject } from '../../../api/meta/object.ts';
 import { isConditionTrue, type Condition } from '../../../api/meta/conditions.ts';
@@ -45,7 +46,7 @@ export const tagOf = (pod: Pod): string => /:([^:/]+)$/.exec(pod.spec?.container
 /** A component's pods, by node. */
 export function* componentPods(api: ApiClient, component: string): Task<readonly Pod[]> {
   const { items } = yield* api.list<Pod>(refs.pods, systemNamespace, { query: { labelSelector: `component=${component}` } });
-  return [...items].sort((a, b) => ((a.spec?.nodeName ?? '') < (b.spec?.nodeName ?? '') ? -1 : 1));
+  return [...items].sort((a, b) => ascending(a.spec?.nodeName ?? '', b.spec?.nodeName ?? ''));
 }
 
 export interface Skew {

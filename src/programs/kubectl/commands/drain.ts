@@ -1,4 +1,5 @@
 // kubectl cordon | uncordon | drain.
+import { ascending } from '../../../api/meta/order.ts';
 import { definedFields } from '../../../api/meta/defined-fields.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { ApiError } from '../../../client/api-error.ts';
@@ -177,7 +178,7 @@ function* sortPods(k: Kubectl, node: string): Task<Sorted> {
     evict.push(pod);
   }
   const lines = (map: Map<string, string[]>): string[] =>
-    [...map].sort((a, b) => (a[0] < b[0] ? -1 : 1)).map(([text, pods]) => `${text}: ${pods.join(', ')}`);
+    [...map].sort((a, b) => ascending(a[0], b[0])).map(([text, pods]) => `${text}: ${pods.join(', ')}`);
   throwAll(lines(problems).map((text) => new CommandError(text)));
   return { evict, warnings: lines(warnings) };
 }

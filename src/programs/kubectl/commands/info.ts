@@ -53,7 +53,7 @@ export const apiResourcesCommand: Command = {
     });
     const ordered = [...rows].sort((a, b) => {
       if (sort === 'kind') return ascending(a.kind, b.kind);
-      if (sort !== 'name' && a.group !== b.group) return a.group < b.group ? -1 : 1;
+      if (sort !== 'name' && a.group !== b.group) return ascending(a.group, b.group);
       return ascending(a.resource, b.resource);
     });
     if (output === 'name') {

@@ -1,4 +1,5 @@
 // Containers and volumes, of pods and of pod templates.
+import { ascending } from '../../../api/meta/order.ts';
 import { milliValue, wholeValue } from '../../../api/meta/quantity.ts';
 import { selectorText } from '../commands/act.ts';
 import type { Any } from '../kubectl.ts';
@@ -26,7 +27,7 @@ export function describeSpread(w: DescribeWriter, constraints: readonly Any[] | 
   if (constraints === undefined || constraints.length === 0) return;
   w.write(0, `${space}Topology Spread Constraints:\t`);
   [...constraints]
-    .sort((a, b) => (a.topologyKey < b.topologyKey ? -1 : 1))
+    .sort((a, b) => ascending(a.topologyKey, b.topologyKey))
     .forEach((each, index) => {
       const lead = index === 0 ? '' : `${space}\t`;
       let text = `${lead}${each.topologyKey}:${each.whenUnsatisfiable} when max skew ${each.maxSkew} is exceeded`;
@@ -70,7 +71,7 @@ export function describeContainers(
     if (container.readinessProbe !== undefined) w.at(2, `Readiness:\t${probeText(container.readinessProbe)}`);
     if (container.startupProbe !== undefined) w.at(2, `Startup:\t${probeText(container.startupProbe)}`);
     environment(w, container, resolve);
-    const mounts: Any[] = [...(container.volumeMounts ?? [])].sort((a: Any, b: Any) => (a.mountPath < b.mountPath ? -1 : 1));
+    const mounts: Any[] = [...(container.volumeMounts ?? [])].sort((a: Any, b: Any) => ascending(a.mountPath, b.mountPath));
     w.at(2, `Mounts:${mounts.length === 0 ? '\t<none>' : ''}`);
     for (const mount of mounts) {
       const access = mount.readOnly === true ? 'ro' : 'rw';

@@ -1,4 +1,5 @@
 // RBAC's rules as kubectl lists them: one line for each resource and name, with all its verbs.
+import { ascending } from '../../../api/meta/order.ts';
 import type { Any } from '../kubectl.ts';
 
 /** A rule in its smallest parts: one verb on one resource (of one name), or on one path. */
@@ -44,5 +45,5 @@ export function ruleLines(rules: readonly Any[]): string[] {
   }
   const key = ({ verbs, text }: { readonly verbs: readonly string[]; readonly text: string }): string =>
     `Verbs:[${verbs.join(' ')}]${text}`;
-  return [...compact.values()].sort((a, b) => (key(a) < key(b) ? -1 : 1)).map(({ verbs, shown }) => `${shown}\t[${verbs.join(' ')}]`);
+  return [...compact.values()].sort((a, b) => ascending(key(a), key(b))).map(({ verbs, shown }) => `${shown}\t[${verbs.join(' ')}]`);
 }

@@ -99,7 +99,7 @@ export function taintsMultiline(w: DescribeWriter, title: string, taints: readon
   if (taints === undefined || taints.length === 0) return w.line('<none>');
   const text = (taint: Any): string => `${taint.key}${(taint.value ?? '') === '' ? '' : `=${taint.value}`}:${taint.effect}`;
   [...taints]
-    .sort((a, b) => (`${a.effect},${a.key}` < `${b.effect},${b.key}` ? -1 : 1))
+    .sort((a, b) => ascending(`${a.effect},${a.key}`, `${b.effect},${b.key}`))
     .forEach((taint, index) => w.line(`${index === 0 ? '' : '\t'}${text(taint)}`));
 }
 

@@ -1,5 +1,6 @@
 // apt-get update|install, apt-mark hold|unhold|showhold, apt-cache madison: packages of the repositories that /etc/apt/sources.list.d
 // names. Installing only records the version in dpkg's status file, which the program reads at its next start. Messages match apt's.
+import { ascending } from '../../../api/meta/order.ts';
 import { NetworkError } from '../../../kernel/network/network-error.ts';
 import type { ExitCode, Host, Program } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
@@ -188,7 +189,7 @@ function* install(host: Host, args: readonly string[]): Task<ExitCode> {
       host.output.write(`${offer.name} is already the newest version (${offer.version}).\n`);
     else chosen.push(offer);
   }
-  chosen.sort((a, b) => (a.name < b.name ? -1 : 1));
+  chosen.sort((a, b) => ascending(a.name, b.name));
   const held = chosen.filter(({ name }) => installed(host, name).held);
   const down = chosen.filter(({ name, version }) => compare(version, installed(host, name).version) < 0);
   const up = chosen.filter((each) => !down.includes(each));

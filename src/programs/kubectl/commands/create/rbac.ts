@@ -1,4 +1,5 @@
 // kubectl create role | clusterrole | rolebinding | clusterrolebinding
+import { ascending } from '../../../../api/meta/order.ts';
 import type { Task } from '../../../../kernel/task.ts';
 import type { Command } from '../../command.ts';
 import { CommandError, NoResourceMatch, SilentExit } from '../../errors.ts';
@@ -83,7 +84,7 @@ function* rulesOf(k: Kubectl): Task<Any[]> {
     if (url.slice(0, -1).includes('*')) throw new CommandError("nonResourceURL only supports wildcard matches when '*' is at the end");
   }
   const rules: Any[] = [...byGroup]
-    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .sort(([a], [b]) => ascending(a, b))
     .map(([group, list]) => ({
       verbs,
       apiGroups: [group],
