@@ -32,8 +32,8 @@ export class CommandTeller extends Teller {
   private refusal = 0;
   private readonly onlyReads: boolean;
 
-  constructor(root: TraceEvent, around: StoryContext, flow: Flow) {
-    super(root, around);
+  constructor(root: TraceEvent, context: StoryContext, flow: Flow) {
+    super(root, context);
     this.flow = flow;
     this.onlyReads = /^\s*(kubectl|k)\s+(get|describe|top)\b/.test(this.line);
   }
@@ -67,7 +67,7 @@ export class CommandTeller extends Teller {
 
   override see(event: TraceEvent): void {
     const data = event.data as TracedEvent;
-    if (!this.isAnswered && this.around.trace.root(event.id) === this.root.id) this.seeRequest(event, data);
+    if (!this.isAnswered && this.context.trace.root(event.id) === this.root.id) this.seeRequest(event, data);
     if (this.lead !== undefined && this.stored === 0 && !this.onlyReads) this.seeStore(event, data);
     if (!this.isOver) this.sequel?.see(event);
   }
@@ -80,7 +80,7 @@ export class CommandTeller extends Teller {
     switch (data.type) {
       case 'apiserver.received':
         if ((data.userAgent.startsWith('kubectl') || this.isFromOutside) && (this.onlyReads ? isRead : isWrite)(data))
-          this.received(event, requestOf(this.around.trace, event, data));
+          this.received(event, requestOf(this.context.trace, event, data));
         return;
       case 'apiserver.refused':
         if (this.lead === undefined && data.code === 401) this.unknown(event);
@@ -131,7 +131,7 @@ export class CommandTeller extends Teller {
 
   /** Handles kubectl being rejected at its first request, before it sent the actual command. */
   private unknown(event: TraceEvent): void {
-    const { trace } = this.around;
+    const { trace } = this.context;
     const arrival = trace.event(trace.ancestor(event.id, 'apiserver.received', 4));
     if (arrival === undefined) return;
     this.lead = requestOf(trace, arrival, arrival.data as Parameters<typeof requestOf>[2]);
@@ -196,7 +196,7 @@ export class CommandTeller extends Teller {
     }
     if (data.type !== 'etcd.committed' || data.index < this.place || this.isCommitted) return;
     this.isCommitted = true;
-    const { members, needed, leader } = etcdAfter(this.around.store.records(), {});
+    const { members, needed, leader } = etcdAfter(this.context.store.records(), {});
     if (members.length < 2) return;
     this.once('majority');
     const others = members.filter((each) => each !== leader);
@@ -233,7 +233,7 @@ export class CommandTeller extends Teller {
 
   /** A server's store is on its own machine, or on machines of its own. */
   private storeOf(server: string): string {
-    for (const record of this.around.store.records())
+    for (const record of this.context.store.records())
       if (
         record.table === 'wire' &&
         record.from.machine === server &&

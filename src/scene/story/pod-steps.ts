@@ -43,14 +43,14 @@ export class PodSteps {
     return podThing(this.hero);
   }
   /** Name of the followed pod as it is spoken of. */
-  get heroName(): string {
+  get followedName(): string {
     return shortPod(this.hero);
   }
   private get kubelet(): Thing {
     return partThing(this.heroNode, 'kubelet');
   }
   private get names() {
-    return { pod: this.heroName, node: shortMachine(this.heroNode) };
+    return { pod: this.followedName, node: shortMachine(this.heroNode) };
   }
 
   see(event: TraceEvent): void {
@@ -126,15 +126,15 @@ export class PodSteps {
     const scheduler = partThing(event.machine, 'kube-scheduler');
     const lit = [scheduler, this.heroThing];
     const server = this.teller.serverOf(event.machine, 'kube-scheduler');
-    const letters = server === undefined ? [] : [letter(server, scheduler, 'pod', { pod: this.heroName })];
+    const letters = server === undefined ? [] : [letter(server, scheduler, 'pod', { pod: this.followedName })];
     if (data.node === '') {
       if (this.teller.once('choose.nowhere'))
-        this.teller.tell(event, 'choose', 'choose.nowhere', { pod: this.heroName, nodes, why: reasonsOf(data) }, lit, letters);
+        this.teller.tell(event, 'choose', 'choose.nowhere', { pod: this.followedName, nodes, why: reasonsOf(data) }, lit, letters);
       this.stuck = 'nowhere';
       return;
     }
     if (this.stuck === 'nowhere') this.stuck = undefined;
-    if (isFirst) this.teller.tell(event, 'choose', 'choose.open', { pod: this.heroName, nodes, fit }, lit, letters);
+    if (isFirst) this.teller.tell(event, 'choose', 'choose.open', { pod: this.followedName, nodes, fit }, lit, letters);
   }
 
   private bound(event: TraceEvent, pod: string, node: string): void {
@@ -171,7 +171,7 @@ export class PodSteps {
     if (this.seen === undefined || (!isLast && this.wanted > 1 && !this.teller.has('choose.others'))) return;
     if (!this.teller.once('run.seen')) return;
     const server = this.teller.serverOf(this.heroNode, 'kubelet');
-    const letters = server === undefined ? [] : [letter(server, this.kubelet, 'pod', { pod: this.heroName })];
+    const letters = server === undefined ? [] : [letter(server, this.kubelet, 'pod', { pod: this.followedName })];
     this.teller.tell(event, 'run', 'run.seen', this.names, [this.kubelet, this.heroThing], letters);
   }
 
@@ -179,7 +179,7 @@ export class PodSteps {
     this.tellSeen(event, true);
     const isCalico = event.process.startsWith('cni-calico');
     if (this.teller.once('run.address'))
-      this.teller.tell(event, 'run', isCalico ? 'run.address' : 'run.address-other', { address, pod: this.heroName }, [
+      this.teller.tell(event, 'run', isCalico ? 'run.address' : 'run.address-other', { address, pod: this.followedName }, [
         partThing(this.heroNode, isCalico ? 'calico-node' : 'containerd'),
         this.heroThing,
       ]);
@@ -214,8 +214,8 @@ export class PodSteps {
     this.ready.add(pod);
     if (pod !== this.hero || !this.teller.once('report.ready')) return;
     const server = this.teller.serverOf(this.heroNode, 'kubelet');
-    const letters = server === undefined ? [] : [letter(this.kubelet, server, 'ready', { pod: this.heroName })];
-    this.teller.tell(event, 'report', 'report.ready', { pod: this.heroName }, [this.kubelet, this.heroThing], letters);
+    const letters = server === undefined ? [] : [letter(this.kubelet, server, 'ready', { pod: this.followedName })];
+    this.teller.tell(event, 'report', 'report.ready', { pod: this.followedName }, [this.kubelet, this.heroThing], letters);
   }
 }
 

@@ -17,22 +17,22 @@ const mostStories = 200;
 const longestPauseMs = 900_000;
 
 export class Stories {
-  private readonly around: StoryContext;
+  private readonly context: StoryContext;
   private readonly tellers = new Map<EventId, Teller>();
   private awake: Teller[] = [];
 
-  constructor(around: StoryContext) {
-    this.around = around;
+  constructor(context: StoryContext) {
+    this.context = context;
   }
 
   /** A command, or a write from outside, begins. */
   command(root: TraceEvent, flow: Flow): void {
-    this.begin(new CommandTeller(root, this.around, flow));
+    this.begin(new CommandTeller(root, this.context, flow));
   }
 
   /** Starts the story of a fault or repair. `root` is not folded yet, so the records show the previous state. */
   fault(root: TraceEvent): void {
-    const teller = faultTeller(root, this.around);
+    const teller = faultTeller(root, this.context);
     if (teller !== undefined) this.begin(teller);
   }
 
@@ -44,7 +44,7 @@ export class Stories {
 
   /** A mark on the timeline. A fault that has no teller of its own by now gets the general one. */
   moment(event: TraceEvent, moment: Moment): void {
-    if (moment.lane === 'fault' && !this.tellers.has(event.id)) this.begin(new Aftermath(event, this.around, moment, repairOf(event)));
+    if (moment.lane === 'fault' && !this.tellers.has(event.id)) this.begin(new Aftermath(event, this.context, moment, repairOf(event)));
     else for (const teller of this.awake) teller.moment(event, moment);
   }
 
@@ -80,6 +80,6 @@ export class Stories {
   }
 
   get(root: EventId): Story | undefined {
-    return (this.tellers.get(root) ?? this.tellers.get(this.around.trace.root(root)))?.get();
+    return (this.tellers.get(root) ?? this.tellers.get(this.context.trace.root(root)))?.get();
   }
 }

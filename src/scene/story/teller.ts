@@ -25,7 +25,7 @@ export function letter(from: Thing, to: Thing, key: string, params: Params = {},
 
 export abstract class Teller {
   readonly root: TraceEvent;
-  readonly around: StoryContext;
+  readonly context: StoryContext;
   protected readonly steps: StoryStep[] = [];
   protected abstract get title(): Sentence;
   protected abstract get beats(): readonly string[];
@@ -36,9 +36,9 @@ export abstract class Teller {
   private story: Story | undefined;
   private readonly told = new Set<string>();
 
-  constructor(root: TraceEvent, around: StoryContext) {
+  constructor(root: TraceEvent, context: StoryContext) {
     this.root = root;
-    this.around = around;
+    this.context = context;
   }
 
   /** Every event of the run after the root but messages. */
@@ -71,7 +71,7 @@ export abstract class Teller {
     const last = this.steps.at(-1);
     if (this.over || (last !== undefined && this.beats.indexOf(beat) < this.beats.indexOf(last.beat))) return false;
     this.steps.push({ event: event.id, atMs: event.atMs, beat, sentence: text(key, params), lit, letters });
-    this.around.trace.keep(event);
+    this.context.trace.keep(event);
     this.renew();
     return true;
   }
@@ -116,7 +116,7 @@ export abstract class Teller {
 
   /** The API server that a program talks to, as its open connections say. */
   serverOf(machine: string, program: string): Thing | undefined {
-    for (const record of this.around.store.records())
+    for (const record of this.context.store.records())
       if (
         record.table === 'wire' &&
         record.from.machine === machine &&
@@ -129,7 +129,7 @@ export abstract class Teller {
 
   /** Whether `event` follows from `cause`, a few steps up its chain. */
   follows(event: TraceEvent, cause: EventId): boolean {
-    const { trace } = this.around;
+    const { trace } = this.context;
     for (let id = event.cause, steps = 0; id >= cause && id !== 0 && steps < 24; id = trace.cause(id), steps++)
       if (id === cause) return true;
     return false;

@@ -22,8 +22,8 @@ export class Aftermath extends Teller {
   /** The process that was killed or frozen; '' for other faults. */
   private readonly process: string;
 
-  constructor(root: TraceEvent, around: StoryContext, { sentence, level }: Moment, remedy: Offer | undefined) {
-    super(root, around);
+  constructor(root: TraceEvent, context: StoryContext, { sentence, level }: Moment, remedy: Offer | undefined) {
+    super(root, context);
     this.title = sentence;
     this.remedy = remedy;
     this.isRepair = level === 'good';
@@ -59,7 +59,7 @@ export class Aftermath extends Teller {
     const { pod, lease } = params;
     const lit =
       lane === 'quorum'
-        ? etcdAfter(this.around.store.records(), {}).members.map((member) => partThing(member, 'etcd'))
+        ? etcdAfter(this.context.store.records(), {}).members.map((member) => partThing(member, 'etcd'))
         : this.thingsOf(event, sentence);
     if (lease !== undefined)
       this.tell(
@@ -81,7 +81,7 @@ export class Aftermath extends Teller {
   /** The things that a sentence names; if it names none, the program that traced the event. */
   private thingsOf(event: TraceEvent, { params }: Sentence): readonly Thing[] {
     if (params['pod'] !== undefined) return [podThing(String(params['pod']))];
-    const { store } = this.around;
+    const { store } = this.context;
     const process = store.get(`process:${event.machine}/${String(params['process'] ?? event.process)}`);
     const part = partThing(event.machine, process?.table === 'process' ? process.program : '');
     if (params['process'] !== undefined) {

@@ -14,8 +14,8 @@ export class CertificatesExpired extends Teller {
   protected readonly beats = ['time-passes', 'nobody-known', 'runs-on'];
   private readonly days: number;
 
-  constructor(root: TraceEvent, around: StoryContext, skewMs: number) {
-    super(root, around);
+  constructor(root: TraceEvent, context: StoryContext, skewMs: number) {
+    super(root, context);
     this.days = Math.round(skewMs / dayMs);
     this.remedy = { label: text('offer.clock', this.names), command: { do: 'skew', machine: root.machine, ms: 0 } };
     this.tell(root, 'time-passes', 'certificate.clock', this.names, [machineThing(root.machine)]);
@@ -42,7 +42,7 @@ export class CertificatesExpired extends Teller {
 
   /** Adds a step for the first rejected program and for the first rejected kubelet. */
   private refused(event: TraceEvent): void {
-    const message = this.around.trace.event(this.around.trace.ancestor(event.id, 'net.message', 6))?.data as MessageEvent | undefined;
+    const message = this.context.trace.event(this.context.trace.ancestor(event.id, 'net.message', 6))?.data as MessageEvent | undefined;
     if (message === undefined || message.to.process !== 'kube-apiserver') return;
     const { machine, process } = message.from;
     const isKubelet = process === 'kubelet';
@@ -62,7 +62,7 @@ export class CertificatesExpired extends Teller {
 
   private close(event: TraceEvent): void {
     if (!this.has('first') && !this.has('kubelet')) return this.finish('certificate-valid');
-    const pods = runningPods(this.around.store.records());
+    const pods = runningPods(this.context.store.records());
     this.tell(event, 'runs-on', 'quorum.pods', { count: pods.length }, pods.slice(0, 12));
     this.finish('certificate', {}, this.remedy);
   }

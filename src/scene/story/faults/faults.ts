@@ -23,11 +23,11 @@ const longAheadMs = 30 * 86_400_000;
 
 const isElected = (name: string): name is Elected => name === 'kube-scheduler' || name === 'kube-controller-manager';
 
-export function faultTeller(root: TraceEvent, around: StoryContext): Teller | undefined {
+export function faultTeller(root: TraceEvent, context: StoryContext): Teller | undefined {
   const data = root.data as TracedEvent;
   switch (data.type) {
     case 'machine.off':
-      return machineLost(root, around, [data.name], 'off', powerOn([data.name]));
+      return machineLost(root, context, [data.name], 'off', powerOn([data.name]));
     case 'fault.added': {
       const { from, to } = data.rule;
       if (data.rule.family !== undefined || data.rule.oneWay === true) return undefined;
@@ -37,25 +37,25 @@ export function faultTeller(root: TraceEvent, around: StoryContext): Teller | un
       // Whichever side is named alone against all others is the one that was cut off.
       const lost = from.includes('*') ? to : from;
       const remedy = { label: text('offer.heal', { nodes: listOf(lost.map(shortMachine)) }), command: { do: 'heal', name } as Command };
-      return machineLost(root, around, lost, 'cut', remedy);
+      return machineLost(root, context, lost, 'cut', remedy);
     }
     case 'machine.on':
-      return isNode(around, data.name) ? new Returned(root, around, data.name, 'on') : undefined;
+      return isNode(context, data.name) ? new Returned(root, context, data.name, 'on') : undefined;
     case 'fault.removed': {
       const { from, to } = data.rule;
       const [machine = ''] = from.includes('*') ? to : from;
-      return isolates(data.rule) && isNode(around, machine) ? new Returned(root, around, machine, 'healed') : undefined;
+      return isolates(data.rule) && isNode(context, machine) ? new Returned(root, context, machine, 'healed') : undefined;
     }
     case 'process.frozen':
-      return processLost(root, around, data.name, 'freeze');
+      return processLost(root, context, data.name, 'freeze');
     case 'process.exited':
-      return processLost(root, around, data.name, 'kill');
+      return processLost(root, context, data.name, 'kill');
     case 'process.thawed':
-      return isElected(data.name) ? new LeaseWoken(root, around, data.name) : undefined;
+      return isElected(data.name) ? new LeaseWoken(root, context, data.name) : undefined;
     case 'machine.clock': {
-      const machine = around.store.get(`machine:${data.name}`);
+      const machine = context.store.get(`machine:${data.name}`);
       const onControlPlane = machine?.table === 'machine' && machine.role === 'master';
-      return onControlPlane && data.skewMs > longAheadMs ? new CertificatesExpired(root, around, data.skewMs) : undefined;
+      return onControlPlane && data.skewMs > longAheadMs ? new CertificatesExpired(root, context, data.skewMs) : undefined;
     }
     default:
       return undefined;
@@ -79,48 +79,48 @@ function powerOn(names: readonly string[]): Offer {
 
 function machineLost(
   root: TraceEvent,
-  around: StoryContext,
+  context: StoryContext,
   names: readonly string[],
   how: 'off' | 'cut',
   remedy: Offer,
 ): Teller | undefined {
-  const machines = [...around.store.records()].filter((record): record is MachineRecord => record.table === 'machine');
+  const machines = [...context.store.records()].filter((record): record is MachineRecord => record.table === 'machine');
   const lost = machines.filter((machine) => names.includes(machine.name));
   const masters = machines.filter((machine) => machine.role === 'master');
   const mastersLeft = masters.filter((machine) => machine.on && !names.includes(machine.name));
   if (lost.some((machine) => machine.role === 'master') && mastersLeft.length === 0) {
     const all = masters.map((machine) => machine.name);
-    return new MastersLost(root, around, all, how === 'off' ? powerOn(all) : remedy);
+    return new MastersLost(root, context, all, how === 'off' ? powerOn(all) : remedy);
   }
   if (lost.some((machine) => machine.role === 'master' || machine.role === 'etcd')) {
     const rule = root.data.type === 'fault.added' ? (root.data as TracedEvent & { readonly type: 'fault.added' }).rule : undefined;
-    const group = etcdAfter(around.store.records(), rule === undefined ? { machine: names[0] ?? '' } : { rule });
-    return etcdLost(root, around, how, group, remedy);
+    const group = etcdAfter(context.store.records(), rule === undefined ? { machine: names[0] ?? '' } : { rule });
+    return etcdLost(root, context, how, group, remedy);
   }
   const registry = lost.find((machine) => machine.role === 'registry');
-  if (registry !== undefined) return how === 'off' ? new RegistryLost(root, around, registry.name, remedy) : undefined;
+  if (registry !== undefined) return how === 'off' ? new RegistryLost(root, context, registry.name, remedy) : undefined;
   const worker = lost.find((machine) => machine.role === 'worker');
-  return worker === undefined ? undefined : new WorkerLost(root, around, worker.name, how, remedy);
+  return worker === undefined ? undefined : new WorkerLost(root, context, worker.name, how, remedy);
 }
 
-function etcdLost(root: TraceEvent, around: StoryContext, how: Loss, group: EtcdGroup, remedy: Offer | undefined): Teller {
+function etcdLost(root: TraceEvent, context: StoryContext, how: Loss, group: EtcdGroup, remedy: Offer | undefined): Teller {
   const lost = group.members.filter((each) => !group.together.includes(each));
-  if (group.together.length >= group.needed) return new MemberLost(root, around, how, lost, group, remedy);
+  if (group.together.length >= group.needed) return new MemberLost(root, context, how, lost, group, remedy);
   const dark = how === 'off' ? powerOn(lost) : remedy;
-  return new QuorumLost(root, around, group, dark);
+  return new QuorumLost(root, context, group, dark);
 }
 
-function processLost(root: TraceEvent, around: StoryContext, name: string, how: 'freeze' | 'kill'): Teller | undefined {
+function processLost(root: TraceEvent, context: StoryContext, name: string, how: 'freeze' | 'kill'): Teller | undefined {
   const { machine } = root;
   const thaw = repairOf(root);
   if (isElected(name)) {
-    if (leaderOf(around.store.records(), name) !== machine) return undefined;
-    return new LeaseLost(root, around, name, how, thaw);
+    if (leaderOf(context.store.records(), name) !== machine) return undefined;
+    return new LeaseLost(root, context, name, how, thaw);
   }
   if (name !== 'etcd') return undefined;
-  const group = etcdAfter(around.store.records(), { machine });
+  const group = etcdAfter(context.store.records(), { machine });
   // A single member has no majority to speak of.
-  return group.members.length > 1 ? etcdLost(root, around, how, group, thaw) : undefined;
+  return group.members.length > 1 ? etcdLost(root, context, how, group, thaw) : undefined;
 }
 
 /** The offer that takes back the fault which began with this event, if there is one. */

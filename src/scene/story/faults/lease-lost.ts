@@ -21,13 +21,13 @@ export class LeaseLost extends Teller {
   private readonly standbys: readonly string[];
   private readonly node: string;
 
-  constructor(root: TraceEvent, around: StoryContext, program: Elected, how: 'freeze' | 'kill', remedy: Offer | undefined) {
-    super(root, around);
+  constructor(root: TraceEvent, context: StoryContext, program: Elected, how: 'freeze' | 'kill', remedy: Offer | undefined) {
+    super(root, context);
     this.program = program;
     this.how = how;
     this.node = root.machine;
     this.remedy = remedy;
-    this.standbys = followersOf(around.store.records(), program).filter((machine) => machine !== root.machine);
+    this.standbys = followersOf(context.store.records(), program).filter((machine) => machine !== root.machine);
     this.tell(root, 'leader-stops', `lease.${how}`, this.names, [this.part(this.node)]);
     if (this.standbys.length === 0) return;
     const params = { ...this.names, count: this.standbys.length, nodes: listOf(this.standbys.map(shortMachine)) };

@@ -13,10 +13,10 @@ export class LeaseWoken extends Teller {
   private readonly program: Elected;
   private readonly leader: string;
 
-  constructor(root: TraceEvent, around: StoryContext, program: Elected) {
-    super(root, around);
+  constructor(root: TraceEvent, context: StoryContext, program: Elected) {
+    super(root, context);
     this.program = program;
-    this.leader = leaderOf(around.store.records(), program) ?? root.machine;
+    this.leader = leaderOf(context.store.records(), program) ?? root.machine;
     this.tell(root, 'wakes', this.leader === root.machine ? 'woken.alone' : 'woken.thinks', this.names, [this.part]);
   }
 

@@ -12,8 +12,8 @@ export class MastersLost extends Teller {
   protected readonly beats = ['nobody-decides', 'nodes-serve', 'frozen-wish'];
   private readonly masters: readonly string[];
 
-  constructor(root: TraceEvent, around: StoryContext, masters: readonly string[], remedy: Offer | undefined) {
-    super(root, around);
+  constructor(root: TraceEvent, context: StoryContext, masters: readonly string[], remedy: Offer | undefined) {
+    super(root, context);
     this.masters = masters;
     this.remedy = remedy;
     this.tell(root, 'nobody-decides', this.isCut ? 'masters.cut' : 'masters.dark', this.names, masters.map(machineThing));
@@ -55,12 +55,12 @@ export class MastersLost extends Teller {
   }
 
   private get pods(): readonly Thing[] {
-    return runningPods(this.around.store.records());
+    return runningPods(this.context.store.records());
   }
 
   private agents(program: string): readonly string[] {
     const agents: string[] = [];
-    for (const record of this.around.store.records())
+    for (const record of this.context.store.records())
       if (record.table === 'machine' && record.role === 'worker' && record.on) agents.push(partThing(record.name, program));
     return agents;
   }

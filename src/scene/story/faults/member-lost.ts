@@ -24,8 +24,8 @@ export class MemberLost extends Teller {
   private readonly voters = new Set<string>();
   private leader = '';
 
-  constructor(root: TraceEvent, around: StoryContext, how: Loss, lost: readonly string[], group: EtcdGroup, remedy: Offer | undefined) {
-    super(root, around);
+  constructor(root: TraceEvent, context: StoryContext, how: Loss, lost: readonly string[], group: EtcdGroup, remedy: Offer | undefined) {
+    super(root, context);
     this.how = how;
     this.group = group;
     this.remedy = remedy;
@@ -33,8 +33,11 @@ export class MemberLost extends Teller {
     this.lost = this.hasLed ? group.leader : (lost[0] ?? '');
     this.leader = this.hasLed ? '' : group.leader;
     if (how === 'off' || how === 'cut') {
-      for (const program of elected) if (leaderOf(around.store.records(), program) === this.lost) this.deputies.add(program);
-      if (around.store.get('machine:load-balancer') !== undefined && around.store.get(`process:${this.lost}/kube-apiserver`) !== undefined)
+      for (const program of elected) if (leaderOf(context.store.records(), program) === this.lost) this.deputies.add(program);
+      if (
+        context.store.get('machine:load-balancer') !== undefined &&
+        context.store.get(`process:${this.lost}/kube-apiserver`) !== undefined
+      )
         this.deputies.add('load-balancer');
     }
     this.tell(root, 'silence', `member.${this.hasLed ? 'led' : 'followed'}-${how}`, this.names, [machineThing(this.lost), etcd(this.lost)]);

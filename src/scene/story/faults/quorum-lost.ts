@@ -16,8 +16,8 @@ export class QuorumLost extends Teller {
   private readonly group: EtcdGroup;
   private readonly survivor: string;
 
-  constructor(root: TraceEvent, around: StoryContext, group: EtcdGroup, remedy: Offer | undefined) {
-    super(root, around);
+  constructor(root: TraceEvent, context: StoryContext, group: EtcdGroup, remedy: Offer | undefined) {
+    super(root, context);
     this.group = group;
     this.remedy = remedy;
     this.survivor = group.together.includes(group.leader) ? group.leader : (group.together[0] ?? '');
@@ -88,7 +88,7 @@ export class QuorumLost extends Teller {
   }
 
   private runsOn(event: TraceEvent, key: string, params: Readonly<Record<string, number>>, client: Thing | undefined): void {
-    const pods = runningPods(this.around.store.records());
+    const pods = runningPods(this.context.store.records());
     this.tell(event, 'runs-on', key, { ...params, count: pods.length }, [...(client === undefined ? [] : [client]), ...pods.slice(0, 12)]);
     this.finish('quorum', this.names, this.remedy);
   }

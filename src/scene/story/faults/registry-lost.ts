@@ -17,11 +17,11 @@ export class RegistryLost extends Teller {
   private readonly registry: string;
   private readonly pods = new PodSteps(this);
 
-  constructor(root: TraceEvent, around: StoryContext, registry: string, remedy: Offer) {
-    super(root, around);
+  constructor(root: TraceEvent, context: StoryContext, registry: string, remedy: Offer) {
+    super(root, context);
     this.registry = registry;
     this.remedy = remedy;
-    const pods = runningPods(around.store.records());
+    const pods = runningPods(context.store.records());
     this.tell(root, 'no-matter', 'registry.off', this.names, [machineThing(registry)]);
     this.tell(root, 'no-matter', 'registry.no-matter', { ...this.names, count: pods.length }, pods.slice(0, 12));
   }
@@ -41,7 +41,7 @@ export class RegistryLost extends Teller {
       return;
     }
     this.pods.see(event);
-    if (this.pods.stuck !== undefined) this.fail('registry', { ...this.names, pod: this.pods.heroName }, this.remedy);
+    if (this.pods.stuck !== undefined) this.fail('registry', { ...this.names, pod: this.pods.followedName }, this.remedy);
     else if (this.pods.pods.size === 0 && event.atMs > this.root.atMs + patienceMs) this.finish('registry-quiet', this.names);
   }
 

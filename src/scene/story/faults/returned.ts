@@ -15,8 +15,8 @@ export class Returned extends Teller {
   private readonly node: string;
   private readonly wasReady: boolean;
 
-  constructor(root: TraceEvent, around: StoryContext, node: string, how: 'on' | 'healed') {
-    super(root, around);
+  constructor(root: TraceEvent, context: StoryContext, node: string, how: 'on' | 'healed') {
+    super(root, context);
     this.node = node;
     this.wasReady = this.isReady;
     this.tell(root, 'returns', `back.${how}`, this.names, [this.machine]);
@@ -29,7 +29,7 @@ export class Returned extends Teller {
     return machineThing(this.node);
   }
   private get isReady(): boolean {
-    const record = this.around.store.get(`node:${this.node}`);
+    const record = this.context.store.get(`node:${this.node}`);
     return record?.table === 'node' && record.ready === 'True';
   }
   protected get title(): Sentence {

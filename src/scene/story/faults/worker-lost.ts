@@ -37,12 +37,12 @@ export class WorkerLost extends Teller {
   private outOfService = false;
   private waitSeconds = 300;
 
-  constructor(root: TraceEvent, around: StoryContext, node: string, how: 'off' | 'cut', remedy: Offer) {
-    super(root, around);
+  constructor(root: TraceEvent, context: StoryContext, node: string, how: 'off' | 'cut', remedy: Offer) {
+    super(root, context);
     this.node = node;
     this.how = how;
     this.remedy = remedy;
-    this.doomed = [...around.store.records()].filter(
+    this.doomed = [...context.store.records()].filter(
       (record): record is PodRecord =>
         record.table === 'pod' && record.node === node && !record.isStatic && record.owner !== null && record.owner.kind !== 'DaemonSet',
     );
@@ -222,7 +222,7 @@ export class WorkerLost extends Teller {
   }
 
   private judgeReady(event: TraceEvent): void {
-    const record = this.around.store.get(`node:${this.node}`);
+    const record = this.context.store.get(`node:${this.node}`);
     if (record?.table !== 'node' || record.ready !== 'True') return;
     this.tell(event, this.beats.at(-1) ?? '', 'worker.back', this.names, [this.machine]);
     this.finish('worker-back', this.names);

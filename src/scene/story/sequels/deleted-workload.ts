@@ -12,7 +12,7 @@ export class DeletedWorkload extends Sequel {
   readonly title = text('title.deleted', { kind: this.request.kind, name: this.request.name });
   override readonly answerKey = 'record.printed';
   override readonly answerWord = 'deleted';
-  private readonly owned = new Owned(this.request, this.teller.around.store.records());
+  private readonly owned = new Owned(this.request, this.teller.context.store.records());
   private readonly left = new Set(this.owned.oldPods);
 
   get beats(): readonly string[] {

@@ -92,7 +92,7 @@ export class Drained extends Sequel {
   }
 
   private judge(event: TraceEvent): void {
-    const { store } = this.teller.around;
+    const { store } = this.teller.context;
     for (const name of this.arrived.keys())
       for (const record of store.records())
         if (record.table === 'pod' && `${record.namespace}/${record.name}` === name && record.mark !== 'ready') return;

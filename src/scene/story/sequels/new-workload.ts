@@ -48,7 +48,7 @@ export class NewWorkload extends WorkloadSequel {
     this.pods.wanted = this.request.kind === 'StatefulSet' ? 1 : (status?.desiredNumberScheduled ?? this.wanted);
     if (this.request.kind === 'Job') {
       if ((status?.succeeded ?? 0) === 0) return;
-      this.teller.tell(event, 'report', 'report.job', { pod: this.pods.heroName }, [this.controllers, ...this.podThings]);
+      this.teller.tell(event, 'report', 'report.job', { pod: this.pods.followedName }, [this.controllers, ...this.podThings]);
       this.teller.finish('job', {});
       return;
     }
@@ -58,6 +58,6 @@ export class NewWorkload extends WorkloadSequel {
     if (!isDone || !this.teller.has('report.ready')) return;
     this.teller.tell(event, 'report', 'report.all', { count }, [this.controllers, ...this.podThings]);
     const name = this.pods.hero.slice(this.pods.hero.indexOf('/') + 1);
-    this.teller.finish('new-workload', {}, this.offer('delete-pod', { pod: this.pods.heroName }, `kubectl delete pod ${name}`));
+    this.teller.finish('new-workload', {}, this.offer('delete-pod', { pod: this.pods.followedName }, `kubectl delete pod ${name}`));
   }
 }

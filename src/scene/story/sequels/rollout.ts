@@ -40,7 +40,7 @@ export class Rollout extends WorkloadSequel {
 
   protected override stuck(event: TraceEvent): void {
     // maxUnavailable lets some old pods go at once: only those that still serve count.
-    const old = runningPods(this.teller.around.store.records()).filter((pod) => this.owned.oldPods.has(pod.slice('pod:'.length)));
+    const old = runningPods(this.teller.context.store.records()).filter((pod) => this.owned.oldPods.has(pod.slice('pod:'.length)));
     this.teller.tell(event, 'run', 'rollout.stops', { count: old.length }, old.slice(0, 8));
     this.teller.fail('rollout-stuck', {}, this.undo);
   }

@@ -19,7 +19,7 @@ export class Scaled extends WorkloadSequel {
   override readonly answerWord = 'scaled';
   override readonly storedKey = 'scale.stored';
   /** Pods as they were before any of them left. */
-  private readonly before = [...this.teller.around.store.records()].filter(
+  private readonly before = [...this.teller.context.store.records()].filter(
     (record): record is PodRecord => record.table === 'pod' && this.owned.oldPods.has(`${record.namespace}/${record.name}`),
   );
 

@@ -42,7 +42,7 @@ function changeOf(teller: Teller, { body, verb, subresource, namespace, name }: 
   if (wanted === undefined) return undefined;
   const stored =
     verb === 'update'
-      ? (teller.around.keys.at(`/registry/deployments/${namespace}/${name}`, Infinity) as Spec | undefined)?.spec
+      ? (teller.context.keys.at(`/registry/deployments/${namespace}/${name}`, Infinity) as Spec | undefined)?.spec
       : undefined;
   if (wanted.template !== undefined && (stored === undefined || !sameData(stored.template, wanted.template))) return Rollout;
   return wanted.replicas !== undefined && wanted.replicas !== stored?.replicas ? Scaled : undefined;

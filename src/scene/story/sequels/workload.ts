@@ -33,7 +33,7 @@ export abstract class WorkloadSequel extends Sequel {
 
   constructor(teller: Teller, request: Request) {
     super(teller, request);
-    this.owned = new Owned(request, teller.around.store.records());
+    this.owned = new Owned(request, teller.context.store.records());
     this.pods = new PodSteps(teller);
   }
 
@@ -53,7 +53,7 @@ export abstract class WorkloadSequel extends Sequel {
 
   /** The followed pod cannot start. */
   protected stuck(_event: TraceEvent): void {
-    this.teller.fail(`stuck-${this.pods.stuck ?? ''}`, { pod: this.pods.heroName });
+    this.teller.fail(`stuck-${this.pods.stuck ?? ''}`, { pod: this.pods.followedName });
   }
 
   override changed(event: TraceEvent, change: ObjectChange): void {
