@@ -21,6 +21,8 @@ export function reasonFor({ machines, nodes, pods, processes }: Tables, id: stri
   if (machine === undefined) return reason('object');
   if (!machine.on) return reason('no-power', { node: machine.name });
   if (process !== undefined) return reasonForProcess(process);
+  if (machine.provider !== undefined && machine.role === 'master') return reason('managed');
+  if (machine.role !== 'master' && machine.role !== 'worker') return reason('outside');
   const node = nodes.get(machine.name);
   return reason(node === undefined ? 'no-node' : `node-${node.ready}`);
 }

@@ -18,8 +18,8 @@ export class PodSteps {
   readonly pods = new Map<string, string>();
   readonly ready = new Set<string>();
   /** The pod that the story follows in detail. */
-  hero = '';
-  heroNode = '';
+  followed = '';
+  followedNode = '';
   /** Set once it has been told. */
   stuck: Stuck | undefined;
   /** The expected number of pods. The others get one step once all are scheduled. */
@@ -39,18 +39,18 @@ export class PodSteps {
     if (!this.pods.has(pod)) this.pods.set(pod, '');
   }
 
-  private get heroThing(): Thing {
-    return podThing(this.hero);
+  private get followedThing(): Thing {
+    return podThing(this.followed);
   }
   /** Name of the followed pod as it is spoken of. */
   get followedName(): string {
-    return shortPod(this.hero);
+    return shortPod(this.followed);
   }
   private get kubelet(): Thing {
-    return partThing(this.heroNode, 'kubelet');
+    return partThing(this.followedNode, 'kubelet');
   }
   private get names() {
-    return { pod: this.followedName, node: shortMachine(this.heroNode) };
+    return { pod: this.followedName, node: shortMachine(this.followedNode) };
   }
 
   see(event: TraceEvent): void {
@@ -63,23 +63,23 @@ export class PodSteps {
         if (this.pods.has(data.pod)) this.bound(event, data.pod, data.node);
         return;
       case 'kubelet.pod-seen':
-        if (data.pod === this.hero && data.change === 'add') this.seen = event;
+        if (data.pod === this.followed && data.change === 'add') this.seen = event;
         this.tellSeen(event, false);
         return;
       case 'containerd.pulled':
-        if (event.machine === this.heroNode && this.seen !== undefined && !this.pulled) this.gotImage(event, data);
+        if (event.machine === this.followedNode && this.seen !== undefined && !this.pulled) this.gotImage(event, data);
         return;
       case 'kubelet.status':
         if (data.ready && this.pods.has(data.pod)) this.reported(event, data.pod);
         return;
       default:
-        if (this.hero !== '' && 'pod' in data && data.pod === this.hero) this.seeHero(event, data);
+        if (this.followed !== '' && 'pod' in data && data.pod === this.followed) this.seeFollowed(event, data);
     }
   }
 
-  private seeHero(event: TraceEvent, data: TracedEvent): void {
+  private seeFollowed(event: TraceEvent, data: TracedEvent): void {
     const { teller } = this;
-    const lit = [this.kubelet, this.heroThing];
+    const lit = [this.kubelet, this.followedThing];
     switch (data.type) {
       case 'calico.address':
         if (data.change === 'assigned') this.addressed(event, data.address);
@@ -87,8 +87,8 @@ export class PodSteps {
       case 'kubelet.container-started':
         if (data.restart === 0 && teller.once('run.started'))
           teller.tell(event, 'run', this.pulled ? 'run.started' : 'run.started-at-once', { ...this.names, container: data.container }, [
-            partThing(this.heroNode, 'containerd'),
-            this.heroThing,
+            partThing(this.followedNode, 'containerd'),
+            this.followedThing,
           ]);
         return;
       case 'kubelet.probe':
@@ -119,12 +119,12 @@ export class PodSteps {
 
   private decided(event: TraceEvent, data: Decided): void {
     this.decisions.set(data.pod, data);
-    const isFirst = this.hero === '';
-    if (isFirst) this.hero = data.pod;
-    if (data.pod !== this.hero) return;
+    const isFirst = this.followed === '';
+    if (isFirst) this.followed = data.pod;
+    if (data.pod !== this.followed) return;
     const { nodes, fit } = candidatesOf(data);
     const scheduler = partThing(event.machine, 'kube-scheduler');
-    const lit = [scheduler, this.heroThing];
+    const lit = [scheduler, this.followedThing];
     const server = this.teller.serverOf(event.machine, 'kube-scheduler');
     const letters = server === undefined ? [] : [letter(server, scheduler, 'pod', { pod: this.followedName })];
     if (data.node === '') {
@@ -142,9 +142,9 @@ export class PodSteps {
     if (this.pods.get(pod) === '') this.placed++;
     this.pods.set(pod, node);
     const scheduler = partThing(event.machine, 'kube-scheduler');
-    if (pod === this.hero) {
+    if (pod === this.followed) {
       const server = this.teller.serverOf(event.machine, 'kube-scheduler');
-      this.heroNode = node;
+      this.followedNode = node;
       const params = { pod: shortPod(pod), node: shortMachine(node) };
       const letters = server === undefined ? [] : [letter(scheduler, server, 'placed', params)];
       const why = decided === undefined ? 'score' : reasonOf(decided);
@@ -157,7 +157,7 @@ export class PodSteps {
   private tellOthers(event: TraceEvent, scheduler: Thing): void {
     if (!this.teller.once('choose.others')) return;
     // By node, so that both lists of the sentence have the same order.
-    const others = [...this.pods].filter(([each]) => each !== this.hero).sort(([, a], [, b]) => ascending(a, b));
+    const others = [...this.pods].filter(([each]) => each !== this.followed).sort(([, a], [, b]) => ascending(a, b));
     const server = this.teller.serverOf(event.machine, 'kube-scheduler');
     const nodes = listOf(others.map(([, node]) => shortMachine(node)));
     const params = { count: others.length, pods: others.map(([each]) => shortPod(each)).join(', '), nodes };
@@ -170,9 +170,9 @@ export class PodSteps {
   private tellSeen(event: TraceEvent, isLast: boolean): void {
     if (this.seen === undefined || (!isLast && this.wanted > 1 && !this.teller.has('choose.others'))) return;
     if (!this.teller.once('run.seen')) return;
-    const server = this.teller.serverOf(this.heroNode, 'kubelet');
+    const server = this.teller.serverOf(this.followedNode, 'kubelet');
     const letters = server === undefined ? [] : [letter(server, this.kubelet, 'pod', { pod: this.followedName })];
-    this.teller.tell(event, 'run', 'run.seen', this.names, [this.kubelet, this.heroThing], letters);
+    this.teller.tell(event, 'run', 'run.seen', this.names, [this.kubelet, this.followedThing], letters);
   }
 
   private addressed(event: TraceEvent, address: string): void {
@@ -180,17 +180,17 @@ export class PodSteps {
     const isCalico = event.process.startsWith('cni-calico');
     if (this.teller.once('run.address'))
       this.teller.tell(event, 'run', isCalico ? 'run.address' : 'run.address-other', { address, pod: this.followedName }, [
-        partThing(this.heroNode, isCalico ? 'calico-node' : 'containerd'),
-        this.heroThing,
+        partThing(this.followedNode, isCalico ? 'calico-node' : 'containerd'),
+        this.followedThing,
       ]);
   }
 
   private gotImage(event: TraceEvent, { image, registry, sizeBytes, tookMs }: Of<'containerd.pulled'>): void {
     this.pulled = true;
     const params = { image: shortImage(image), megabytes: Math.round(sizeBytes / 1e6), seconds: Math.round(tookMs / 100) / 10 };
-    const runtime = partThing(this.heroNode, 'containerd');
+    const runtime = partThing(this.followedNode, 'containerd');
     const from = machineThing(registry);
-    this.teller.tell(event, 'run', 'run.pulled', params, [from, runtime, this.heroThing], [letter(from, runtime, 'image', params)]);
+    this.teller.tell(event, 'run', 'run.pulled', params, [from, runtime, this.followedThing], [letter(from, runtime, 'image', params)]);
   }
 
   private pullFailed(event: TraceEvent, { image, message }: Of<'kubelet.pull-failed'>): void {
@@ -198,24 +198,24 @@ export class PodSteps {
     const isMissing = /not found|does not exist|denied/i.test(message);
     this.trouble = isMissing ? 'image' : 'registry';
     const host = /^[^/]+\.[^/]+(?=\/)/.exec(image)?.[0] ?? 'docker.io';
-    const [registry, runtime] = [machineThing(host), partThing(this.heroNode, 'containerd')];
+    const [registry, runtime] = [machineThing(host), partThing(this.followedNode, 'containerd')];
     const params = { ...this.names, registry: host, image: image.slice(image.lastIndexOf('/') + 1) };
     this.teller.tell(
       event,
       'run',
       isMissing ? 'run.no-image' : 'run.no-registry',
       params,
-      [registry, runtime, this.heroThing],
+      [registry, runtime, this.followedThing],
       [letter(runtime, registry, 'wants-image', params, !isMissing)],
     );
   }
 
   private reported(event: TraceEvent, pod: string): void {
     this.ready.add(pod);
-    if (pod !== this.hero || !this.teller.once('report.ready')) return;
-    const server = this.teller.serverOf(this.heroNode, 'kubelet');
+    if (pod !== this.followed || !this.teller.once('report.ready')) return;
+    const server = this.teller.serverOf(this.followedNode, 'kubelet');
     const letters = server === undefined ? [] : [letter(this.kubelet, server, 'ready', { pod: this.followedName })];
-    this.teller.tell(event, 'report', 'report.ready', { pod: this.followedName }, [this.kubelet, this.heroThing], letters);
+    this.teller.tell(event, 'report', 'report.ready', { pod: this.followedName }, [this.kubelet, this.followedThing], letters);
   }
 }
 

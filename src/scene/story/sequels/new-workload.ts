@@ -57,7 +57,7 @@ export class NewWorkload extends WorkloadSequel {
       status?.desiredNumberScheduled === undefined ? isWhole(workload, this.wanted) : count > 0 && status.numberReady === count;
     if (!isDone || !this.teller.has('report.ready')) return;
     this.teller.tell(event, 'report', 'report.all', { count }, [this.controllers, ...this.podThings]);
-    const name = this.pods.hero.slice(this.pods.hero.indexOf('/') + 1);
+    const name = this.pods.followed.slice(this.pods.followed.indexOf('/') + 1);
     this.teller.finish('new-workload', {}, this.offer('delete-pod', { pod: this.pods.followedName }, `kubectl delete pod ${name}`));
   }
 }
