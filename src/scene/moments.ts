@@ -25,6 +25,8 @@ const quorumGraceMs = 3000;
 /** A consequence without a causal chain, such as a timeout, is attributed to the last fault within this time. */
 const attributionWindowMs = 600_000;
 const samePodMs = 60_000;
+/** The drops of one policy on one node get one mark in this time. */
+const sameDropMs = 300_000;
 
 const startingMs = 10_000;
 
@@ -48,6 +50,7 @@ export class Moments {
   private readonly pods = new Map<string, { status: string; toldMs: number; failing: boolean }>();
   private readonly ready = new Map<string, number>();
   private readonly traffic = new Map<string, { failing: boolean; sinceMs: number; goodSeconds: number }>();
+  private readonly dropsToldMs = new Map<string, number>();
   private readonly holders = new Map<string, string>();
 
   private readonly onMoment: (event: TraceEvent, moment: Moment) => void;
@@ -145,6 +148,19 @@ export class Moments {
       case 'controller.node-silent':
         this.add(event, 'node', 'bad', sentence('moment.node-silent', { node: data.node }));
         break;
+      case 'net.dropped': {
+        const policies = data.policies.join(', ');
+        const key = `${event.machine} ${policies}`;
+        if (event.atMs - (this.dropsToldMs.get(key) ?? -Infinity) < sameDropMs) break;
+        this.dropsToldMs.set(key, event.atMs);
+        this.add(
+          event,
+          'pod',
+          'bad',
+          sentence('moment.dropped', { node: event.machine, source: data.source, target: data.target, policies }),
+        );
+        break;
+      }
       case 'traffic.second':
         this.second(event, data);
         break;

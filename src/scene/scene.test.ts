@@ -260,3 +260,11 @@ describe('moments', () => {
     expect(trace.scene.store.get('traffic:t')).toMatchObject({ seconds: { length: 12 } });
   });
 });
+
+it('a dropped packet is marked with its node and policy, once for a burst', () => {
+  const trace = new Trace();
+  const drop = { type: 'net.dropped', source: '10.244.1.2', target: '10.244.2.2:80', policies: ['default/deny'] };
+  for (const place of ['w1/', 'w1/', 'w2/']) trace.emit(place, drop);
+  const marks = trace.scene.moments.all.map(({ sentence }) => sentence.params);
+  expect(marks).toMatchObject(['w1', 'w2'].map((node) => ({ node, policies: 'default/deny' })));
+});

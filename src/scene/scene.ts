@@ -146,6 +146,7 @@ export class Scene {
     const dot = type.indexOf('.');
     switch (type.slice(0, dot)) {
       case 'net':
+        if (type === 'net.dropped') break;
         foldKernel(context, this.wires, event);
         return;
       case 'machine':

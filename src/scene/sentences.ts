@@ -111,6 +111,7 @@ export interface SentenceParams {
   'moment.lease-lost': { lease: string; holder: string };
   'moment.api-unavailable': Record<string, never>;
   'moment.api-available': { machine: string };
+  'moment.dropped': { node: string; source: string; target: string; policies: string };
   'moment.node-silent': { node: string };
   'moment.node-not-ready': { node: string };
   'moment.node-ready': { node: string };

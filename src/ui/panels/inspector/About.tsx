@@ -15,7 +15,10 @@ export function About({ thing }: { readonly thing: string }) {
     const record = scene.machines.get(machine);
     if (table === 'pod') {
       const pod = scene.pods.get(thing);
-      return pod === undefined ? '' : [pod.name, say('podIs'), say(`pod.${pod.mark}`, { node: pod.node, status: pod.status })].join('\n');
+      if (pod === undefined) return '';
+      const hasStandIn = scene.processesByMachine.get(pod.node)?.some((each) => each.pod === thing && each.program === 'stand-in');
+      const state = say(`pod.${pod.mark}`, { node: pod.node, status: pod.status });
+      return [pod.name, say('podIs'), state, hasStandIn ? say('standIn') : ''].join('\n');
     }
     if (table === 'process') {
       const process = scene.processes.get(thing) ?? chipProcess(scene.processesByMachine.get(machine), rest.slice(machine.length + 1));
