@@ -95,7 +95,7 @@ export function summaryOf(object: Stored): string {
         .slice(0, 3)
         .join(', ')}`;
     case 'HorizontalPodAutoscaler':
-      return `${firstMetric(want, statusFields)} REPLICAS ${number(statusFields['desiredReplicas'])}`.trim();
+      return `${firstMetric(want, statusFields)} (${number(want['minReplicas'] ?? 1)}..${number(want['maxReplicas'])})`.trim();
     case 'PodDisruptionBudget':
       return `ALLOWED ${number(statusFields['disruptionsAllowed'])}`;
     default:

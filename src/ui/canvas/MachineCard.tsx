@@ -69,7 +69,9 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
   // The names of a cloud's nodes differ only at their end.
   const shortName = box.w < 100 && name.length > 20 ? shortMachine(name).slice(-3) : shortMachine(name);
   const podsText =
-    systemPods > 2 ? word('ownAndSystem', { own: podCount - systemPods, system: systemPods }) : word('pods', { count: podCount });
+    systemPods > 2 && box.w > 220
+      ? word('ownAndSystem', { own: podCount - systemPods, system: systemPods })
+      : word('pods', { count: podCount });
   const onControlPlane = machine.role !== 'worker';
   const hasEtcd = machine.role === 'etcd' || !layout.etcd.isExternal;
   const { members } = layout.etcd;

@@ -1,10 +1,10 @@
-// A machine that is no part of the cluster but speaks with it: the laptop, registries, clients, the provider; small, and a pill between
-// the rows.
+// Draws a machine outside the cluster (the laptop, a registry, the visitors, the provider) as a small card or a pill.
 import { useTranslation } from 'react-i18next';
 import type { MachineRecord } from '../../scene/records.ts';
 import { useScene } from '../store/scene-store.ts';
 import { useView } from '../store/view-store.ts';
 import type { MachineBox } from './layout.ts';
+import { cloudBalancer } from './looks.ts';
 import css from './machine.module.css';
 
 interface OutsideProps {
@@ -19,7 +19,8 @@ export function OutsideCard({ machine, box, light }: OutsideProps) {
   const isChosen = useView((view) => view.selected === `machine:${machine.name}`);
   const success = useScene((scene) => (machine.role === 'traffic' ? successOf(scene.traffic.values()) : undefined));
   const { role, name } = machine;
-  const title = role === 'registry' ? name : t(`role.${role}`);
+  const kind = name === cloudBalancer ? 'load-balancer' : role;
+  const title = role === 'registry' ? name : t(`role.${kind}`);
   const about = (): string => {
     if (!machine.on) return word('outside.off');
     if (success !== undefined) return t('machine.success', { percent: success });

@@ -2,6 +2,7 @@
 import type { FaultRecord, MachineRecord, NodeRecord, PodRecord, ProcessRecord } from '../../scene/records.ts';
 import { chipProgram } from './layout.ts';
 import { isolates } from '../../scene/story/faults/etcd-group.ts';
+import { scene } from '../store/scene-store.ts';
 
 /** The process that a tile shows: the running one, else the latest. */
 export function chipProcess(processes: readonly ProcessRecord[] | undefined, program: string): ProcessRecord | undefined {
@@ -27,6 +28,9 @@ export function processLook(process: ProcessRecord | undefined, on: boolean): Pr
   if (process.name === 'kube-scheduler' || process.name === 'kube-controller-manager') return 'starting';
   return process.ready ? 'ready' : 'starting';
 }
+
+/** The provider's machine that serves Services of type LoadBalancer. */
+export const cloudBalancer = 'cloud-lb';
 
 export type NodeState = 'off' | 'ready' | 'notReady' | 'noNode';
 export function nodeState(machine: MachineRecord, node: NodeRecord | undefined): NodeState {
@@ -61,6 +65,10 @@ export function ownerOf(pod: PodRecord): string {
 export const isSystem = (pod: PodRecord) => /^(kube-system$|gmp-system$|gke-managed-|calico)/.test(pod.namespace);
 const colours = 6;
 const known = new Map<string, number>();
+// Each cluster starts with the first colour.
+scene.store.subscribe((now, before) => {
+  if (now.epoch !== before.epoch) known.clear();
+});
 /** Owners get their colours in the order in which they appear. Each ReplicaSet has its own, so a rollout shows old and new pods. */
 function ownerColour(pod: PodRecord): string {
   if (isSystem(pod)) return 'owner-system';

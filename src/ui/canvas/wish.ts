@@ -8,7 +8,7 @@ import { parseThing, useView } from '../store/view-store.ts';
 import type { Wish } from './layout.ts';
 import { litMachines } from './light.ts';
 import { useShown } from './shown.ts';
-import { isSystem } from './looks.ts';
+import { cloudBalancer, isSystem } from './looks.ts';
 
 const nobody: ReadonlySet<Thing> = new Set();
 
@@ -36,7 +36,7 @@ export function useWish(): { readonly wish: Wish; readonly turnTo: (machine: str
     .filter(({ name, role, on }) => {
       if (role !== 'registry' && role !== 'traffic' && role !== 'cloud') return false;
       const isHurt = !on || [...faults.values()].some(({ rule }) => rule.from.includes(name) && rule.from.length < 3);
-      return showAll || isHurt || (role === 'traffic' && sends) || (name === 'cloud-lb' && isBalanced) || named.includes(name);
+      return showAll || isHurt || (role === 'traffic' && sends) || (name === cloudBalancer && isBalanced) || named.includes(name);
     })
     .map(({ name }) => name)
     .join(' ');
