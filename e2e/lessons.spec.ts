@@ -45,10 +45,14 @@ async function playToEnd({ page, phone }: Terrarium): Promise<void> {
   }
 }
 
-/** Without a GPU, painting costs more than a lesson does. The picture's components still run, and other tests look at it. */
-const lessPainting = `
-  #cluster { content-visibility: hidden }
-  * { box-shadow: none !important; background-image: none !important; transition: none !important }`;
+/** Runs in the page. Without a GPU, painting costs more than a lesson does. The picture's components still run; other tests look at it. */
+function paintLess(): void {
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync(`
+    #cluster { content-visibility: hidden }
+    * { box-shadow: none !important; background-image: none !important; transition: none !important }`);
+  document.adoptedStyleSheets.push(sheet);
+}
 
 const taken = (page: Page, id: string) => page.locator(`[data-lesson-taken="${id}"]`);
 
@@ -57,8 +61,8 @@ test.describe('played', { tag: '@lessons' }, () => {
   let shared: Terrarium;
   test.beforeAll(async ({ browser }, info) => {
     shared = new Terrarium(await browser.newPage({ reducedMotion: 'reduce' }), info.project.name);
+    await shared.page.addInitScript(paintLess);
     await shared.open();
-    await shared.page.addStyleTag({ content: lessPainting });
   });
   test.afterAll(() => shared.page.close());
 
@@ -73,103 +77,114 @@ test.describe('played', { tag: '@lessons' }, () => {
     });
 });
 
-test('a command in a lesson shows its output, and a reload keeps the step', async ({ terrarium }) => {
-  const { page } = terrarium;
-  await terrarium.open('#lesson=three-api-servers');
-  await page.getByRole('button', { name: 'config view' }).click();
-  await expect(page.locator('[data-printed]')).toContainText('https://192.168.1.9:6443');
-  await taken(page, 'three-api-servers').locator('[data-next]').click();
-  await page.waitForFunction(() => localStorage.getItem('terrarium.lessons')?.includes('"stepId":"predict"'));
-  await page.reload();
-  await expect(page.locator('[data-step="predict"]')).toBeVisible();
-});
+test.describe('by hand', () => {
+  test.beforeEach(({ page }) => page.addInitScript(paintLess));
 
-test('a cluster that was wrecked in an earlier step is put back, and the last screen has a live cluster', async ({ terrarium }) => {
-  const { page } = terrarium;
-  await terrarium.open('?lesson=rollout&step=2');
-  await page.locator('[data-step="predict"] [data-option]').first().click();
-  await terrarium.type('rm .kube/config; echo $((6 * 7))');
-  await expect(terrarium.terminal).toContainText('42');
-  await terrarium.picture();
-  await taken(page, 'rollout').locator('[data-next]').click();
-  await page.locator('[data-show-me]').click();
-  await terrarium.press('lesson:obstacle.repair');
-  await expect(page.locator('[data-step="bad"] [data-guess]')).toBeVisible();
-  await playToEnd(terrarium);
-  await expect(page.locator('iframe')).toHaveCount(0);
-  await page.locator('[data-scene] button').click();
-  await expect(page.frameLocator('[data-scene] iframe').locator('[data-subtitle][data-at="1"]')).toBeVisible({ timeout: 60_000 });
-});
+  test('a goal is met in a tool or by a command, and a reload keeps the step', async ({ terrarium }) => {
+    const { page } = terrarium;
+    await terrarium.open('#lesson=inside-etcd');
+    await expect(page.locator('[data-check="found"]')).toHaveAttribute('data-state', 'red');
+    await terrarium.panel('etcd');
+    await page.getByRole('tab', { name: terrarium.t('etcd:page.keys') }).click();
+    for (const name of ['/registry/deployments/', '/registry/deployments/default/']) await page.getByRole('button', { name }).click();
+    await expect(page.locator('[data-etcd-keys]')).toContainText('default/web');
+    await terrarium.picture();
+    await expect(page.locator('[data-seen]')).toBeVisible();
+    await page.getByRole('button', { name: 'etcdctl' }).click();
+    await expect(page.locator('[data-printed]')).toContainText('/registry/deployments/default/web');
+    await taken(page, 'inside-etcd').locator('[data-next]').click();
+    await page.waitForFunction(() => localStorage.getItem('terrarium.lessons')?.includes('"stepId":"predict"'));
+    await page.reload();
+    await expect(page.locator('[data-step="predict"]')).toBeVisible();
+  });
 
-test('a link carries progress, and adds to what the device has', async ({ terrarium }) => {
-  const { page } = terrarium;
-  await terrarium.open('#progress=one-computer,no-such-lesson');
-  await expect(page.locator('[data-lesson="one-computer"]')).toHaveAttribute('data-done', 'true');
-  await terrarium.open('#progress=dns,declare:less');
-  await expect(page.locator('[data-lesson="dns"]')).toHaveAttribute('data-done', 'true');
-  await terrarium.press('lesson:course.carry');
-  await expect(page.getByRole('textbox', { name: terrarium.t('lesson:course.carry') })).toHaveValue(
-    /#progress=one-computer,dns,declare:less$/,
-  );
-  await page.locator('[data-lesson="declare"]').click();
-  await expect(page.locator('[data-step="less"] [data-goal-picture] [data-kind="surplus"]')).toHaveCount(3);
-});
+  test('a cluster that was wrecked in an earlier step is put back, and the last screen has a live cluster', async ({ terrarium }) => {
+    const { page } = terrarium;
+    await terrarium.open('?lesson=rollout&step=2');
+    await page.locator('[data-step="predict"] [data-option]').first().click();
+    await terrarium.type('rm .kube/config; echo $((6 * 7))');
+    await expect(terrarium.terminal).toContainText('42');
+    await terrarium.picture();
+    await taken(page, 'rollout').locator('[data-next]').click();
+    await page.locator('[data-show-me]').click();
+    await terrarium.press('lesson:obstacle.repair');
+    await expect(page.locator('[data-step="bad"] [data-guess]')).toBeVisible();
+    await playToEnd(terrarium);
+    await expect(page.locator('iframe')).toHaveCount(0);
+    await page.locator('[data-scene] button').click();
+    await expect(page.frameLocator('[data-scene] iframe').locator('[data-subtitle][data-at="1"]')).toBeVisible({ timeout: 60_000 });
+  });
 
-test('today’s incident, solved by hand, gives a result, a streak and a replay link', async ({ terrarium }) => {
-  const { page } = terrarium;
-  const incidents = [...folders].flatMap(([id, folder]) => (folder.includes('_incidents') ? [id] : [])).toSorted();
-  const day = 1000 * incidents.length + incidents.indexOf('all-green');
-  await page.addInitScript((ms) => void (Date.now = () => ms), day * 86_400_000);
-  await terrarium.open('#lesson=today');
-  await expect(taken(page, 'all-green').locator('[data-check="well"]')).toHaveAttribute('data-state', 'red');
-  await terrarium.type('kubectl get networkpolicies -A');
-  await expect(terrarium.terminal).toContainText('internal-only');
-  await terrarium.type('kubectl delete networkpolicy internal-only -n kube-system');
-  await terrarium.picture();
-  await page.locator('[data-skip-wait]').click();
-  await expect(page.locator('[data-seen]')).toBeVisible({ timeout: 60_000 });
-  await playToEnd(terrarium);
-  const milestones = page.locator('[data-milestone]');
-  await expect(milestones).toHaveCount(5);
-  await expect(page.locator('[data-milestone="mended"]')).toContainText('delete networkpolicy');
-  const night = await milestones.allTextContents();
-  await terrarium.press('lesson:onCall.copyReplay');
-  const link = await page.getByRole('textbox', { name: terrarium.t('lesson:onCall.copyReplay') }).inputValue();
-  await terrarium.press('lesson:onCall.copyResult');
-  await expect(page.getByRole('textbox', { name: terrarium.t('lesson:onCall.copyResult') })).toHaveValue(/^Terrarium .+, \D*[1-9]/);
-  await page.locator('[data-all-lessons]').click();
-  await page.locator('[data-shelf="onCall"]').click();
-  await expect(page.getByText(terrarium.t('lesson:onCall.streak', { count: 1 }))).toBeVisible();
-  await page.goto('about:blank');
-  await page.goto(link);
-  await expect(milestones).toHaveText(night);
-  await terrarium.press('lesson:onCall.replay');
-  await expect(page.locator('#cluster')).toHaveAttribute('data-past', 'true');
-});
+  test('a link carries progress, and adds to what the device has', async ({ terrarium }) => {
+    const { page } = terrarium;
+    await terrarium.open('#progress=one-computer,no-such-lesson');
+    await expect(page.locator('[data-lesson="one-computer"]')).toHaveAttribute('data-done', 'true');
+    await terrarium.open('#progress=dns,declare:less');
+    await expect(page.locator('[data-lesson="dns"]')).toHaveAttribute('data-done', 'true');
+    await terrarium.press('lesson:course.carry');
+    await expect(page.getByRole('textbox', { name: terrarium.t('lesson:course.carry') })).toHaveValue(
+      /#progress=one-computer,dns,declare:less$/,
+    );
+    await page.locator('[data-lesson="declare"]').click();
+    await expect(page.locator('[data-step="less"] [data-goal-picture] [data-kind="surplus"]')).toHaveCount(3);
+  });
 
-test('a teacher records a lesson, and its link plays it with HTML as text', async ({ terrarium }) => {
-  const { page } = terrarium;
-  await terrarium.open('#progress=');
-  await terrarium.up();
-  await page.locator('[data-shelf="write"]').click();
-  await terrarium.press('lesson:write.record');
-  await terrarium.type('kubectl create configmap hello; sleep 1; echo $((6 * 7))');
-  await expect(terrarium.output('stdout').last()).toContainText('42');
-  await terrarium.picture();
-  await terrarium.press('lesson:write.finish');
-  const text = page.getByRole('textbox', { name: `${terrarium.language}.md` });
-  const html = '<img src=x onerror=alert(1)>';
-  await text.fill((await text.inputValue()).replace(terrarium.t('lesson:write.draft.intro'), html));
-  await expect(page.locator('[data-preview]')).toContainText(html);
-  const [download] = await Promise.all([page.waitForEvent('download'), terrarium.press('lesson:write.download')]);
-  const folder = Object.entries(unzipSync(readFileSync(await download.path()))).filter(([path]) => !path.endsWith('/'));
-  const files = Object.fromEntries(folder.map(([path, bytes]) => [path.replace('my-lesson/', ''), strFromU8(bytes)]));
-  expect(JSON.stringify(parseLesson(files).value)).toContain(html);
-  await terrarium.press('lesson:write.copy');
-  const link = await page.getByRole('textbox', { name: terrarium.t('lesson:write.copy') }).inputValue();
-  await page.goto('about:blank');
-  await page.goto(link);
-  await expect(taken(page, 'my-lesson')).toContainText(html);
-  await expect(page.locator('[data-check][data-state="red"]')).toContainText('ConfigMap hello');
-  await playToEnd(terrarium);
+  test('today’s incident, solved by hand, gives a result, a streak and a replay link', async ({ terrarium }) => {
+    const { page } = terrarium;
+    const incidents = [...folders].flatMap(([id, folder]) => (folder.includes('_incidents') ? [id] : [])).toSorted();
+    const day = 1000 * incidents.length + incidents.indexOf('all-green');
+    await page.addInitScript((ms) => void (Date.now = () => ms), day * 86_400_000);
+    await terrarium.open('#lesson=today');
+    await expect(taken(page, 'all-green').locator('[data-check="well"]')).toHaveAttribute('data-state', 'red');
+    await terrarium.type('kubectl get networkpolicies -A');
+    await expect(terrarium.terminal).toContainText('internal-only');
+    await terrarium.type('kubectl delete networkpolicy internal-only -n kube-system');
+    await terrarium.picture();
+    await page.locator('[data-skip-wait]').click();
+    await expect(page.locator('[data-seen]')).toBeVisible({ timeout: 60_000 });
+    await playToEnd(terrarium);
+    const milestones = page.locator('[data-milestone]');
+    await expect(milestones).toHaveCount(5);
+    await expect(page.locator('[data-milestone="mended"]')).toContainText('delete networkpolicy');
+    const night = await milestones.allTextContents();
+    await terrarium.press('lesson:onCall.copyReplay');
+    const link = await page.getByRole('textbox', { name: terrarium.t('lesson:onCall.copyReplay') }).inputValue();
+    await terrarium.press('lesson:onCall.copyResult');
+    await expect(page.getByRole('textbox', { name: terrarium.t('lesson:onCall.copyResult') })).toHaveValue(/^Terrarium .+, \D*[1-9]/);
+    await page.locator('[data-all-lessons]').click();
+    await page.locator('[data-shelf="onCall"]').click();
+    await expect(page.getByText(terrarium.t('lesson:onCall.streak', { count: 1 }))).toBeVisible();
+    await page.goto('about:blank');
+    await page.goto(link);
+    await expect(milestones).toHaveText(night);
+    await terrarium.press('lesson:onCall.replay');
+    await expect(page.locator('#cluster')).toHaveAttribute('data-past', 'true');
+  });
+
+  test('a teacher records a lesson, and its link plays it with HTML as text', async ({ terrarium }) => {
+    const { page } = terrarium;
+    await terrarium.open('#progress=');
+    await terrarium.up();
+    await page.locator('[data-shelf="write"]').click();
+    await terrarium.press('lesson:write.record');
+    await terrarium.type('kubectl create configmap hello; sleep 1; echo $((6 * 7))');
+    await expect(terrarium.output('stdout').last()).toContainText('42');
+    await terrarium.picture();
+    await terrarium.press('lesson:write.finish');
+    const text = page.getByRole('textbox', { name: `${terrarium.language}.md` });
+    const html = '<img src=x onerror=alert(1)>';
+    await text.fill((await text.inputValue()).replace(terrarium.t('lesson:write.draft.intro'), html));
+    await expect(page.locator('[data-preview]')).toContainText(html);
+    const [download] = await Promise.all([page.waitForEvent('download'), terrarium.press('lesson:write.download')]);
+    const folder = Object.entries(unzipSync(readFileSync(await download.path()))).filter(([path]) => !path.endsWith('/'));
+    const files = Object.fromEntries(folder.map(([path, bytes]) => [path.replace('my-lesson/', ''), strFromU8(bytes)]));
+    expect(JSON.stringify(parseLesson(files).value)).toContain(html);
+    await terrarium.press('lesson:write.copy');
+    const link = await page.getByRole('textbox', { name: terrarium.t('lesson:write.copy') }).inputValue();
+    await page.goto('about:blank');
+    await page.goto(link);
+    await expect(taken(page, 'my-lesson')).toContainText(html);
+    await expect(page.locator('[data-check][data-state="red"]')).toContainText('ConfigMap hello');
+    await playToEnd(terrarium);
+  });
 });

@@ -11,7 +11,7 @@ import { useTerminal } from '../../store/terminal-store.ts';
 import { ActionButtons } from './ActionButtons.tsx';
 import { AskBox, orderForm } from './AskBox.tsx';
 import { Goals } from './Goals.tsx';
-import { showMe, skipWait } from './help.ts';
+import { hintsOf, showMe, skipWait } from './help.ts';
 import { lastEntryId } from './lesson-cluster.ts';
 import css from './lesson.module.css';
 import { leaveLesson, nextStep, restartStep, showHint, useLesson } from './lesson-store.ts';
@@ -28,6 +28,7 @@ export function StepCard({ lesson, prose }: { readonly lesson: Lesson; readonly 
   const hasActed = useLesson((state) => state.hasActed);
   const isBlocked = useLesson((state) => state.isElsewhere || state.isStuck || state.obstacles.length > 0);
   const isForeign = useLesson((state) => state.isForeign);
+  const canSkip = useLesson((state) => state.canSkip);
   const outcome = useRef<HTMLDivElement>(null);
   const isDone = step?.done === true;
   // The outcome appears below the goals, which is off screen on a small display. Late output pushes it down again.
@@ -78,11 +79,13 @@ export function StepCard({ lesson, prose }: { readonly lesson: Lesson; readonly 
               {guess !== undefined && <GuessBox guess={guess} prose={prose} />}
               {step.done && step.step.pause && <p className={css.soft}>{t('paused')}</p>}
             </div>
-            {step.step.hints.slice(0, isDone ? 0 : hints).map((hint) => (
-              <p key={hint.id} className={css.hint} ref={scrollTo} data-hint-text>
-                <Inlines inlines={section.texts[hint.id]} />
-              </p>
-            ))}
+            {hintsOf(step.step)
+              .slice(0, isDone ? 0 : hints)
+              .map((hint) => (
+                <p key={hint.id} className={css.hint} ref={scrollTo} data-hint-text>
+                  {hint.id === '' ? t(canSkip ? 'hintWait' : 'hintAct') : <Inlines inlines={section.texts[hint.id]} />}
+                </p>
+              ))}
             <Obstacles />
             <Terms
               blocks={[...(index === 0 ? prose.intro : []), ...section.blocks]}
@@ -186,7 +189,7 @@ function Footer() {
   const step = useLesson((state) => state.step);
   const isLast = useLesson((state) => state.stepIndex + 1 === state.lesson?.steps.length);
   const hints = useLesson((state) => state.hintsShown);
-  const isShowing = useLesson((state) => state.isShowing);
+  const canShow = useLesson((state) => !state.isShowing && !state.isElsewhere);
   // An open question needs the room for its options.
   if (step === undefined || (step.step.ask?.kind === 'choose' && step.answered === undefined)) return null;
   const isOpen = !step.done && step.step.ask === undefined;
@@ -203,7 +206,7 @@ function Footer() {
         </Button>
       )}
       {isOpen && (
-        <Button onClick={() => void showMe()} disabled={isShowing} data-show-me>
+        <Button onClick={() => void showMe()} disabled={!canShow} data-show-me>
           {t('showMe')}
         </Button>
       )}

@@ -1,6 +1,6 @@
 // "Skip the wait" and "Show me". Both act on the real cluster; `continueHelp` drives them after every frame.
 import { commandOf } from '../../../lesson/actions.ts';
-import type { Action, LessonStep } from '../../../lesson/lesson.ts';
+import type { Action, Hint, LessonStep } from '../../../lesson/lesson.ts';
 import { runStore } from '../../store/run-store.ts';
 import { session } from '../../store/session-client.ts';
 import { view } from './lesson-cluster.ts';
@@ -95,4 +95,9 @@ export async function perform(action: Action): Promise<number> {
   // The session refuses what the learner has done already, such as powering off a machine twice.
   const accepted = command === undefined ? undefined : await session.command(command).catch(() => undefined);
   return accepted?.atMs ?? view.nowMs;
+}
+
+/** A task without hints of its own gets a general one, whose id is ''. */
+export function hintsOf({ hints, checks }: LessonStep): readonly Hint[] {
+  return hints.length > 0 || checks.length === 0 ? hints : [{ id: '', afterMs: 45_000, tries: undefined }];
 }

@@ -15,7 +15,7 @@ import { leaveStory } from '../../store/telling.ts';
 import { terminalStore } from '../../store/terminal-store.ts';
 import { viewStore } from '../../store/view-store.ts';
 import { openText } from '../editor/editor-store.ts';
-import { continueHelp, longestWaitMs, showMe, stopHelp } from './help.ts';
+import { continueHelp, hintsOf, longestWaitMs, showMe, stopHelp } from './help.ts';
 import { awaitCluster, lastEntryId, view } from './lesson-cluster.ts';
 import { atRest, lessonStore, setProgress } from './lesson-state.ts';
 import { importLibrary, type Library } from './library.ts';
@@ -238,11 +238,15 @@ function openFile(lesson: Lesson, name: string): void {
 }
 
 function showDueHints(): void {
-  const { step, hintsShown, isShowing } = lessonStore.getState();
+  const { lesson, step, hintsShown, isShowing } = lessonStore.getState();
   if (step === undefined || isShowing) return;
   const passedMs = Date.now() - stepBeganReal;
   const tried = runStore.getState().inputs - inputsAtStart;
-  const due = step.step.hints.filter(({ afterMs = Infinity, tries = Infinity }) => passedMs >= afterMs || tried >= tries).length;
+  // Looking for the cause of an outage takes many commands.
+  const triesPerHint = lesson?.incident === undefined ? 4 : 12;
+  const due = hintsOf(step.step).filter(
+    ({ afterMs = Infinity, tries }, index) => passedMs >= afterMs || tried >= (tries ?? (index + 1) * triesPerHint),
+  ).length;
   if (due > hintsShown) lessonStore.setState({ hintsShown: due });
 }
 
