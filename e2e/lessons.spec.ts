@@ -4,10 +4,13 @@ import type { Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { parseLesson } from '../src/lesson/parse-lesson.ts';
 import { folders, readOrder } from '../src/lesson/testing/folders.ts';
-import { expect, Terrarium, test } from './page.ts';
+import { expect as soon, Terrarium, test } from './page.ts';
 
 // A trace takes a picture of the page at every press, which costs more than the lesson does.
 test.use({ trace: 'off', contextOptions: { reducedMotion: 'reduce' } });
+
+/** Many waits here include the start of a cluster. */
+const expect = soon.configure({ timeout: 60_000 });
 
 interface Target {
   /** Step and button, e.g. `apply [data-show-me]`. */

@@ -267,3 +267,13 @@
   means:
     en: A common web server.
     ko: 널리 쓰는 웹 서버예요.
+- en: EndpointSlice
+  ko: 엔드포인트슬라이스
+  means:
+    en: The list of a Service's pod addresses.
+    ko: 서비스에 속한 파드의 주소 목록이에요.
+- en: sed
+  ko: sed
+  means:
+    en: Replaces one text with another.
+    ko: 글자를 찾아서 바꾸는 명령이에요.

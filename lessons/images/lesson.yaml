@@ -8,7 +8,7 @@ setup:
   cluster: default
   seed: 11
   do:
-    - run: "docker build -t ann/site:1 . && docker login -u ann -p secret && docker push ann/site:1"
+    - run: "docker build -t ann/site:1 . && docker login -u ann -p hunter2 && docker push ann/site:1"
     - wait: 5s
 steps:
   - id: build
@@ -29,7 +29,7 @@ steps:
     checks:
       - {id: ready, pods: {selector: app=site, mark: ready, count: 1}}
     solution:
-      - run: "docker login -u ann -p secret && docker push ann/site:2"
+      - run: "docker login -u ann -p hunter2 && docker push ann/site:2"
       - wait: 330s
   - id: predict-outage
     ask: {options: [starts, waits], answer: starts, shown-by: cached}

@@ -15,7 +15,7 @@ steps:
     checks:
       - {id: found, shown: DNAT}
     solution:
-      - run: "kubectl describe service web | grep IP:; ssh w1-k8s iptables-save | grep default/web | grep -o 'DNAT.*'"
+      - run: "kubectl describe service web | grep 'IP:' && ssh w1-k8s iptables-save | grep default/web | grep -o 'DNAT.*'"
       - wait: 5s
   - id: predict
     ask: {options: [never, until, always], answer: until, shown-by: stale}
@@ -61,7 +61,7 @@ steps:
       - {id: table, shown: "Masq "}
       - {id: answered, printed: [200 OK, Welcome to nginx]}
     solution:
-      - run: "ssh w1-k8s ipvsadm -Ln | grep ':80 '; kubectl exec deploy/client -- curl -sI -m 3 web"
+      - run: "ssh w1-k8s ipvsadm -Ln | grep ':80 ' | tr -s ' '; kubectl exec deploy/client -- curl -sI -m 3 web"
       - wait: 10s
   - id: modes
     ask: {options: [same, stop], answer: stop}

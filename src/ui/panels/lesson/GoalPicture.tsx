@@ -40,6 +40,8 @@ function useSides({ body, now }: Goal): readonly [now: ReactNode, wanted: ReactN
   const node = (ready: unknown) => (ready === 'True' ? tile('Ready', 'there') : tile('NotReady', 'down'));
   const object = (summary: unknown, name: string) =>
     summary === undefined ? tile(t('now.none'), 'missing') : tile(`${name} ${summary}`, 'there');
+  const isOneMachine = body.word === 'machines' && !body.on && body.count.value === 1 && now?.value === 0;
+  if (isOneMachine) return [tile(t('now.on'), 'there'), tile(t('now.off'), 'down')];
   switch (body.word) {
     case 'process':
       return [process(String(now?.value)), process(body.state)];

@@ -28,8 +28,8 @@ export function Scene({ story, caption }: { readonly story: string; readonly cap
           </svg>
         )}
         <span>
-          {isOpen ? t('scene.close') : caption}
-          {!isOpen && <small>{t('scene.open')}</small>}
+          {t(isOpen ? 'scene.close' : 'scene.open')}
+          {!isOpen && <small>{caption}</small>}
         </span>
         {isOpen ? <X size={16} aria-hidden="true" /> : <Play size={16} fill="currentColor" aria-hidden="true" />}
       </button>

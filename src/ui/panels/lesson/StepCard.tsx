@@ -8,7 +8,7 @@ import { useRun } from '../../store/run-store.ts';
 import { useStory } from '../../store/story-store.ts';
 import { session } from '../../store/session-client.ts';
 import { useTerminal } from '../../store/terminal-store.ts';
-import { ActionButtons } from './ActionButtons.tsx';
+import { Task } from './Task.tsx';
 import { AskBox, orderForm } from './AskBox.tsx';
 import { Goals } from './Goals.tsx';
 import { hintsOf, showMe, skipWait } from './help.ts';
@@ -58,7 +58,7 @@ export function StepCard({ lesson, prose }: { readonly lesson: Lesson; readonly 
         )}
         {step !== undefined && section !== undefined && (
           <>
-            <Prose blocks={section.blocks} />
+            <Task blocks={section.blocks} solution={isDone || lesson.incident !== undefined ? [] : step.step.solution} />
             {step.step.ask !== undefined && (
               <AskBox key={step.step.id} ask={step.step.ask} texts={section.texts} answered={step.answered} />
             )}
@@ -67,7 +67,6 @@ export function StepCard({ lesson, prose }: { readonly lesson: Lesson; readonly 
                 {t('onCall.begin')} <Inlines inlines={[{ kind: 'run', line: 'kubectl get pods' }]} />
               </p>
             )}
-            {!isDone && lesson.incident === undefined && <ActionButtons solution={step.step.solution} />}
             <Printed />
             {step.checks.length > 0 && isSecret !== true && <Goals state={step} texts={section.texts} />}
             <div className={css.outcome} ref={outcome}>
@@ -80,7 +79,7 @@ export function StepCard({ lesson, prose }: { readonly lesson: Lesson; readonly 
               {step.done && step.step.pause && <p className={css.soft}>{t('paused')}</p>}
             </div>
             {hintsOf(step.step)
-              .slice(0, isDone ? 0 : hints)
+              .slice(0, step.checks.some(({ state }) => state === 'red') ? hints : 0)
               .map((hint) => (
                 <p key={hint.id} className={css.hint} ref={scrollTo} data-hint-text>
                   {hint.id === '' ? t(canSkip ? 'hintWait' : 'hintAct') : <Inlines inlines={section.texts[hint.id]} />}
@@ -89,7 +88,11 @@ export function StepCard({ lesson, prose }: { readonly lesson: Lesson; readonly 
             <Obstacles />
             <Terms
               blocks={[...(index === 0 ? prose.intro : []), ...section.blocks]}
-              texts={isDone || step.step.ask ? Object.values(section.texts) : []}
+              texts={
+                isDone && step.step.ask === undefined
+                  ? Object.values(section.texts)
+                  : (step.step.ask?.options ?? []).map((id) => section.texts[id])
+              }
             />
           </>
         )}

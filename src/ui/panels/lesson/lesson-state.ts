@@ -21,7 +21,7 @@ export interface LessonState {
   /** Virtual time. */
   readonly stepStartedMs: number;
   readonly guess: Guess | undefined;
-  /** The machines that the step acts on. The picture shows them, also on a phone. */
+  /** The machines that the lesson acts on, this step's first. The picture shows them, also on a phone. */
   readonly machines: readonly string[];
   readonly hintsShown: number;
   /** Nothing will happen for a while unless time passes quickly. */

@@ -214,10 +214,11 @@ async function solveStep(lessonRun: LessonRun, step: LessonStep): Promise<void> 
   else nextStep();
 }
 
-/** Loads the step's manifest into the editor, and brings the machines that it acts on into the picture. */
+/** Loads the step's manifest into the editor, and brings the machines that the lesson acts on into the picture. */
 function showWhatIsNeeded(lesson: Lesson, { solution }: LessonStep): void {
   for (const action of solution) if (action.do === 'apply') openFile(lesson, action.file);
-  lessonStore.setState({ machines: solution.flatMap((action) => ('machine' in action && action.do !== 'run' ? [action.machine] : [])) });
+  const actions = [...solution, ...lesson.steps.flatMap((step) => step.solution)];
+  lessonStore.setState({ machines: actions.flatMap((action) => ('machine' in action && action.do !== 'run' ? [action.machine] : [])) });
 }
 
 async function save(lessonRun: LessonRun, stepId: string): Promise<void> {

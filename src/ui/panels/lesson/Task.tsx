@@ -1,11 +1,25 @@
-// Buttons for the actions of a solution that the text cannot offer as a command.
+// A step's text, with buttons for the actions of its solution that the text cannot offer as a command.
 import { useTranslation } from 'react-i18next';
-import type { Action } from '../../../lesson/lesson.ts';
+import type { Action, Block } from '../../../lesson/lesson.ts';
 import { perform } from './help.ts';
 import css from './lesson.module.css';
-import { CommandText } from './Prose.tsx';
+import { CommandText, Prose } from './Prose.tsx';
 
-export function ActionButtons({ solution }: { readonly solution: readonly Action[] }) {
+/** The buttons stand before the text's commands if the solution begins with a fault or a repair. */
+export function Task({ blocks, solution }: { readonly blocks: readonly Block[]; readonly solution: readonly Action[] }) {
+  const [first, ...rest] = blocks;
+  const inlines = first?.kind === 'paragraph' ? first.inlines : [];
+  const at = ['run', 'apply', 'one-of', undefined].includes(solution[0]?.do) ? -1 : inlines.findIndex(({ kind }) => kind === 'run');
+  return (
+    <>
+      <Prose blocks={at < 0 ? blocks : [{ kind: 'paragraph', inlines: inlines.slice(0, at) }]} />
+      <ActionButtons solution={solution} />
+      {at >= 0 && <Prose blocks={[{ kind: 'paragraph', inlines: inlines.slice(at) }, ...rest]} />}
+    </>
+  );
+}
+
+function ActionButtons({ solution }: { readonly solution: readonly Action[] }) {
   const { t } = useTranslation('lesson');
   const isInPicture = solution.some((action) => 'machine' in action && action.do !== 'run' && action.machine.startsWith('@'));
   return (
@@ -26,6 +40,7 @@ function ActionButton({ action }: { readonly action: Action }) {
     </button>
   );
   if (action.do === 'traffic') return button(t(action.rate > 0 ? 'traffic.send' : 'traffic.stop', { ...action }));
+  if (action.do === 'heal-all') return button(t('ui:menu.plugIn'));
   if (action.do === 'run') return action.machine === 'laptop' ? null : button(<CommandText line={action.line} />);
   // Finding a machine by its role remains the learner's task.
   if (!('machine' in action) || action.machine.startsWith('@')) return null;
