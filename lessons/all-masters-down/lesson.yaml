@@ -32,7 +32,7 @@ steps:
     solution: [{run: ssh w1-k8s pkill -KILL nginx}, {wait: 30s}]
   - id: worker
     checks:
-      - {id: hurt, http: {target: web.default, success: "<90", seconds: 60}, for: 30s}
+      - {id: hurt, http: {target: web.default, success: "<95", seconds: 10}, for: 60s}
     solution: [{power-off: "@web-node"}, {wait: 150s}]
   - id: back
     checks:

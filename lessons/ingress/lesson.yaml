@@ -49,7 +49,8 @@ steps:
   - id: split
     checks:
       - {id: route, object: {kind: HTTPRoute, name: shop}}
-      - {id: both, pods: {mark: ready, count: ">=5"}, for: 3s}
+      - {id: old, ready: {deployment: shop-v1}, for: 2s}
+      - {id: new, ready: {deployment: shop-v2}, for: 2s}
     solution: [{apply: gateway-routes.yaml}, {wait: 60s}]
   - id: count
     checks:

@@ -19,7 +19,7 @@ steps:
     solution: [{isolate: "@etcd-leader"}, {wait: 30s}]
   - id: alone
     checks:
-      - {id: failed, printed: failed to create configmap}
+      - {id: failed, printed: [failed to create configmap, Unable to connect, was refused]}
     solution:
       - {on: "@isolated", run: "kubectl create configmap color --from-literal=is=red --server=https://$(hostname):6443"}
       - wait: 70s

@@ -39,7 +39,7 @@ function useSides({ body, now }: Goal): readonly [now: ReactNode, wanted: ReactN
   const process = (state: string) => tile(t(`now.state.${state as 'running'}`), state === 'running' ? 'there' : 'down');
   const node = (ready: unknown) => (ready === 'True' ? tile('Ready', 'there') : tile('NotReady', 'down'));
   const object = (summary: unknown, name: string) =>
-    summary === undefined ? tile(t('now.none'), 'missing') : tile(`${name} ${summary}`, 'there');
+    summary === undefined ? tile(t('now.none'), 'missing') : tile(`${name} ${summary || t('now.exists')}`, 'there');
   const isOneMachine = body.word === 'machines' && !body.on && body.count.value === 1 && now?.value === 0;
   if (isOneMachine) return [tile(t('now.on'), 'there'), tile(t('now.off'), 'down')];
   switch (body.word) {
