@@ -2,7 +2,8 @@
 // expired.
 import { decodeBase64 } from '../../../api/meta/base64.ts';
 import { parseTime } from '../../../api/meta/time.ts';
-import { isNotFound } from '../../../client/api-error.ts';
+import { ApiError } from '../../../client/api-error.ts';
+import { NetworkError } from '../../../kernel/network/network-error.ts';
 import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { decodeCertificates } from '../../../wire/tls-handshake.ts';
@@ -38,7 +39,8 @@ export function startCertificateCleaner(context: ControllerContext): void {
         yield* client.delete(refs.signingRequests, '', request.metadata.name);
         context.decided(name, request.metadata.name, 'deleted', { says: 'message', message: why });
       } catch (error) {
-        if (!isNotFound(error)) throw error;
+        // The next sweep tries again.
+        if (!(error instanceof ApiError || error instanceof NetworkError)) throw error;
       }
     }
   }
