@@ -5,7 +5,7 @@ import { conflict, notFound } from '../status.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
 import { fieldsOf, specOf } from '../admission/plugin.ts';
 import { type DeleteOptions, withMeta } from './request.ts';
-import { nameOf, type Target } from './target.ts';
+import { findFailedPrecondition, nameOf, type Target } from './target.ts';
 
 export const orphanFinalizer = 'orphan';
 export const foregroundFinalizer = 'foregroundDeletion';
@@ -100,20 +100,6 @@ export function isDeletable(object: StoredObject, storagePrefix: string): boolea
   if (deletionTimestamp === undefined || (finalizers ?? []).length > 0) return false;
   if (storagePrefix === 'namespaces') return ((specOf(object)['finalizers'] ?? []) as readonly string[]).length === 0;
   return storagePrefix === definitionsPrefix || deletionGracePeriodSeconds === 0;
-}
-
-/** The message of the delete precondition that does not hold. `isMarked`: this request has changed the object's resourceVersion itself. */
-export function findFailedPrecondition(
-  { metadata }: StoredObject,
-  { preconditions }: DeleteOptions,
-  isMarked: boolean,
-): string | undefined {
-  const { uid = '', resourceVersion } = preconditions ?? {};
-  const differs = (field: string, wanted: string, stored = ''): string =>
-    `the ${field} in the precondition (${wanted}) does not match the ${field} in record (${stored}). The object might have been`;
-  if (uid !== '' && uid !== metadata.uid) return `${differs('UID', uid, metadata.uid)} deleted and then recreated`;
-  if (resourceVersion === undefined || resourceVersion === metadata.resourceVersion || isMarked) return undefined;
-  return `${differs('ResourceVersion', resourceVersion, metadata.resourceVersion)} modified`;
 }
 
 /** Returns `object`. Throws NotFound if it is missing, and Conflict if a precondition of the deletion fails. */

@@ -13,13 +13,22 @@ import type { Storage } from '../storage/storage.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
 import { terminatingDefinition } from '../apiextensions/terminating.ts';
 import { type UpdateOptions, admitUpdate } from './admit-update.ts';
-import { decideDeletion, findFailedPrecondition, isDeletable, requireDeletable } from './deletion.ts';
+import { decideDeletion, isDeletable, requireDeletable } from './deletion.ts';
 import { type KindHooks, createOnUpdate, returnsDeleted, isShortLived } from './kind-hooks.ts';
 import { sameValue, withMeta, type ApiRequest, type DeleteOptions } from './request.ts';
 import { computeWarnings } from '../../../api/warnings/warnings.ts';
 import { convertVersions, readStorageForm, fromStorageForm, toStorageVersion } from './storage-version.ts';
 import { ownMetadata, withoutName } from './system-metadata.ts';
-import { type Target, nameOf, invalidObject, checkPreconditions, detailsOf, admissionRequest, storageKey } from './target.ts';
+import {
+  findFailedPrecondition,
+  type Target,
+  nameOf,
+  invalidObject,
+  checkPreconditions,
+  detailsOf,
+  admissionRequest,
+  storageKey,
+} from './target.ts';
 const isTerminating = (object: StoredObject | undefined): boolean => object?.metadata.deletionTimestamp !== undefined;
 
 /** The stored object on which a write builds. One from the watch cache may be stale. */

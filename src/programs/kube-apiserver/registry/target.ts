@@ -8,7 +8,6 @@ import { formatFieldError } from '../kind-registry.ts';
 import { conflict, invalid, type ResourceName } from '../status.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
 import { keyFor } from '../storage/watch-caches.ts';
-import { findFailedPrecondition } from './deletion.ts';
 import type { ApiRequest, DeleteOptions } from './request.ts';
 import type { ServedResource } from './resources.ts';
 
@@ -65,4 +64,18 @@ export function admissionRequest(
 export function storageKey(target: Target): string {
   const { declaration } = target.resource;
   return keyFor(declaration.storagePrefix, declaration.namespaced ? target.namespace : '', target.name);
+}
+
+/** The message of the delete precondition that does not hold. `isMarked`: this request has changed the object's resourceVersion itself. */
+export function findFailedPrecondition(
+  { metadata }: StoredObject,
+  { preconditions }: DeleteOptions,
+  isMarked: boolean,
+): string | undefined {
+  const { uid = '', resourceVersion } = preconditions ?? {};
+  const differs = (field: string, wanted: string, stored = ''): string =>
+    `the ${field} in the precondition (${wanted}) does not match the ${field} in record (${stored}). The object might have been`;
+  if (uid !== '' && uid !== metadata.uid) return `${differs('UID', uid, metadata.uid)} deleted and then recreated`;
+  if (resourceVersion === undefined || resourceVersion === metadata.resourceVersion || isMarked) return undefined;
+  return `${differs('ResourceVersion', resourceVersion, metadata.resourceVersion)} modified`;
 }
