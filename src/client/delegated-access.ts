@@ -6,6 +6,7 @@ import type { Task } from '../kernel/task.ts';
 import type { HttpRequest } from '../wire/http.ts';
 import type { Peer } from '../wire/http-server.ts';
 import { decodeCertificates, verifyPeer } from '../wire/tls-handshake.ts';
+import { percentDecode } from '../wire/url-text.ts';
 import { isRequestError } from './api-error.ts';
 import type { ApiClient } from './contract.ts';
 import { refs } from './resources.ts';
@@ -154,7 +155,7 @@ function userOfHeaders({ headers }: HttpRequest): User | undefined {
   const uid = headers['x-remote-uid'] ?? '';
   const extra = Object.keys(headers)
     .filter((each) => each.startsWith(extraPrefix))
-    .map((each) => [unescapeKey(each.slice(extraPrefix.length)), listOf(headers[each])] as const);
+    .map((each) => [percentDecode(each.slice(extraPrefix.length)), listOf(headers[each])] as const);
   return {
     name,
     ...(uid === '' ? {} : { uid }),
@@ -162,14 +163,6 @@ function userOfHeaders({ headers }: HttpRequest): User | undefined {
     extra: Object.fromEntries(extra),
     method: 'front-proxy',
   };
-}
-
-function unescapeKey(key: string): string {
-  try {
-    return decodeURIComponent(key);
-  } catch {
-    return key;
-  }
 }
 
 function describeAccess(attributes: Attributes): string {

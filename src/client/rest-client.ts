@@ -9,6 +9,7 @@ import { HttpClient } from '../wire/http-client.ts';
 import type { HttpRequest, HttpResponse } from '../wire/http.ts';
 import type { Counter } from '../wire/metrics.ts';
 import type { TlsIdentity } from '../wire/tls.ts';
+import { queryDecode } from '../wire/url-text.ts';
 import { ApiError } from './api-error.ts';
 import type { ApiClient, ApiStream, PatchType, RawResponse, RequestOptions, ResourceRef } from './contract.ts';
 
@@ -258,7 +259,7 @@ function splitQuery(path: string, extra: Readonly<Record<string, string>> | unde
       if (part === '') continue;
       const equals = part.indexOf('=');
       const name = equals < 0 ? part : part.slice(0, equals);
-      query.push([decodePart(name), equals < 0 ? '' : decodePart(part.slice(equals + 1))]);
+      query.push([queryDecode(name), equals < 0 ? '' : queryDecode(part.slice(equals + 1))]);
     }
   }
   if (extra !== undefined) for (const name of Object.keys(extra)) query.push([name, extra[name] as string]);
@@ -266,14 +267,6 @@ function splitQuery(path: string, extra: Readonly<Record<string, string>> | unde
 }
 
 const noQuery: readonly (readonly [string, string])[] = [];
-
-function decodePart(text: string): string {
-  try {
-    return decodeURIComponent(text.replace(/\+/g, ' '));
-  } catch {
-    return text;
-  }
-}
 
 function refusalOf(response: HttpResponse): ApiError {
   const body = response.body as Partial<Status> | string | undefined;

@@ -28,7 +28,7 @@ export interface SimulationOptions {
   readonly faults?: readonly PlannedFault[];
   /** Replaces the programs of the same names. Used for planted bugs. */
   readonly programs?: readonly Program[];
-  /** More flags for the members; clusters without kubelets only. */
+  /** Extra flags for etcd. They are ignored for a preset. */
   readonly etcdArgs?: readonly string[];
   /** Receives every event, for debugging a failing seed. */
   readonly watch?: (event: TraceEvent) => void;
@@ -55,7 +55,10 @@ export interface SimulationResult {
 
 const bootLimitMs = 180_000;
 const convergeLimitMs = 900_000;
-const presetScenario = { workers: 3, watchers: 2, paceMs: 1500 };
+/** The checker client's workload on a preset. Its workers are tasks, not nodes. */
+const presetWorkload = { workers: 3, watchers: 2, paceMs: 1500 };
+/** Not a divisor of the components' periods, so that some check falls between two periodic writes. */
+const divergenceCheckMs = 77;
 
 /** Ends early, at the first violation. */
 export function simulate(options: SimulationOptions): SimulationResult {
@@ -82,7 +85,7 @@ class Simulation {
 
   constructor(options: SimulationOptions) {
     this.options = options;
-    const drawn = options.preset === undefined ? drawScenario(options.seed) : { shape: options.preset, workload: presetScenario };
+    const drawn = options.preset === undefined ? drawScenario(options.seed) : { shape: options.preset, workload: presetWorkload };
     this.scenario =
       typeof drawn.shape === 'string' || options.etcdArgs === undefined
         ? drawn
@@ -163,7 +166,8 @@ class Simulation {
     return done();
   }
 
-  private get withNodes(): boolean {
+  /** A `hardWay` cluster has only the control plane, run as units. */
+  private get hasKubelets(): boolean {
     return this.cluster.topology.hardWay !== true;
   }
 
@@ -171,7 +175,7 @@ class Simulation {
     const { store, cluster } = this;
     const workers = workersOf(cluster.topology).length;
     const isUp = (): boolean =>
-      this.withNodes
+      this.hasKubelets
         ? store.readyNodes() >= workers
         : ['kube-scheduler', 'kube-controller-manager'].every((each) => store.has(`/registry/leases/kube-system/${each}`));
     const up = this.waitFor(bootLimitMs, 500, isUp);
@@ -184,7 +188,7 @@ class Simulation {
       ]);
       this.waitFor(2000, 500, () => store.has('/registry/deployments/default/web'));
     }
-    this.waitFor(60_000, 500, () => store.deploymentDone('default/web', this.withNodes));
+    this.waitFor(60_000, 500, () => store.deploymentDone('default/web', this.hasKubelets));
     this.addCloudWorkload();
     if (this.scenario.hasPolicy === true) this.runScript(setUpPolicy);
     return !this.isBroken;
@@ -211,7 +215,7 @@ class Simulation {
   private addCloudWorkload(): void {
     const { topology } = this.cluster;
     if (topology.cloud === undefined) return;
-    // Two such pods never fit on one node.
+    // Each pod requests 47 % of a node's memory, so two never fit beside the node's reserve and system pods.
     const memory = `${topology.cloud.memoryGiB * 480}Mi`;
     for (const line of [
       'create deployment large --image=nginx:1.27 --replicas=0',
@@ -238,6 +242,7 @@ class Simulation {
     this.faults = options.faults ?? planFaults(createRandom(options.seed, 'faults'), this.cluster.topology, options.faultMs);
     const untilMs = this.faultsFromMs + options.faultMs;
     this.startClient(untilMs);
+    // Do not wait for this script: it runs during the faults.
     if (this.scenario.hasPolicy === true) this.runScript(changePolicy(options.faultMs / 2), 0);
     for (const planned of this.faults) {
       if (!this.runWithUndos(this.faultsFromMs + planned.atMs)) return false;
@@ -250,6 +255,7 @@ class Simulation {
 
   private startClient(untilMs: number): void {
     const direct = controlPlaneMachines(this.cluster.topology).map((each) => `https://${each.address}:6443`);
+    // '' is the server of the kubeconfig, which may be a load balancer.
     const client: CheckerClientOptions = { ...this.scenario.workload, servers: ['', ...direct], untilMs, deployment: 'web' };
     this.act([{ do: 'spawn', machine: 'laptop', program: 'checker-client', args: [JSON.stringify(client)] }]);
   }
@@ -277,24 +283,28 @@ class Simulation {
 
   /** After healing, checks that the client succeeds, the workload reaches its desired state, and all copies agree. */
   private settle(): void {
-    const { world, store, withNodes } = this;
+    const { world, store, hasKubelets } = this;
     const workers = workersOf(this.cluster.topology).length;
-    const busy = new Set(['checker-client', 'member-replacer', 'bash']);
-    const clientLeft = (): boolean => world.machines.every((machine) => machine.processes().every((each) => !busy.has(each.program)));
+    const clientPrograms = new Set(['checker-client', 'member-replacer', 'bash']);
+    const haveClientsExited = (): boolean =>
+      world.machines.every((machine) => machine.processes().every((each) => !clientPrograms.has(each.program)));
     const isDone = (): boolean =>
-      clientLeft() &&
+      haveClientsExited() &&
       store.readyNodes() >= workers &&
-      store.deploymentDone('default/web', withNodes) &&
-      store.podsSettled(withNodes) &&
+      store.deploymentDone('default/web', hasKubelets) &&
+      store.podsSettled(hasKubelets) &&
       this.isCloudWorkloadDone();
     if (!this.waitFor(convergeLimitMs, 500, isDone)) {
       if (!this.isBroken)
-        this.fail('everything converges after healing', `the client ${clientLeft() ? 'is done' : 'still works'}; ${store.describe()}`);
+        this.fail(
+          'everything converges after healing',
+          `the client ${haveClientsExited() ? 'is done' : 'still works'}; ${store.describe()}`,
+        );
       return;
     }
     const members = etcdMachinesOf(this.cluster.topology).length;
     let divergence: string | undefined;
-    if (!this.waitFor(60_000, 77, () => (divergence = describeDivergence(world, members)) === undefined) && !this.isBroken)
+    if (!this.waitFor(60_000, divergenceCheckMs, () => (divergence = describeDivergence(world, members)) === undefined) && !this.isBroken)
       this.fail('all replicas and caches converge after healing', divergence ?? '');
     if (this.scenario.hasPolicy === true && !this.isBroken) this.checkPolicy();
   }

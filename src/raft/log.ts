@@ -41,9 +41,6 @@ export class RaftLog {
   get lastTerm(): number {
     return this.entries.length > 0 ? (this.entries[this.entries.length - 1] as Entry).term : this.prefixTerm;
   }
-  get stableIndex(): number {
-    return this.stable;
-  }
 
   /** Term of an entry; undefined when it is compacted away or not there yet. */
   term(index: number): number | undefined {

@@ -74,9 +74,6 @@ export class Progress {
   get isFull(): boolean {
     return this.inflight.length >= this.window.messages || this.inflightBytes >= this.window.bytes;
   }
-  get inflightCount(): number {
-    return this.inflight.length;
-  }
 
   get isPaused(): boolean {
     return this.state === 'snapshot' || this.paused;

@@ -112,9 +112,6 @@ export class SceneStore {
   shownRecords(): readonly SceneRecord[] {
     return [...this.shown.values()];
   }
-  shownRecord(id: string): SceneRecord | undefined {
-    return this.shown.get(id);
-  }
 
   /** Shows the scene as it was once everything up to and including `atMs` had happened; returns the diff. */
   moveTo(atMs: number): SceneDiff {
@@ -130,10 +127,6 @@ export class SceneStore {
   nextChangeMs(): number | undefined {
     this.close();
     return this.entries[this.shownEntries]?.atMs;
-  }
-  /** The moment of the last shown change, and of the one before. */
-  previousChangeMs(): number | undefined {
-    return this.shownEntries < 2 ? undefined : this.entries[this.shownEntries - 2]?.atMs;
   }
 
   private countUpTo(atMs: number): number {

@@ -60,9 +60,6 @@ export class RecordedRun {
   get run(): Run {
     return { ...this.base, inputs: [...this.inputs, ...this.waiting] };
   }
-  get inputCount(): number {
-    return this.inputs.length;
-  }
   /** Inputs that are yet to be played. */
   get waitingCount(): number {
     return this.waiting.length;

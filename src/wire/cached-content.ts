@@ -1,5 +1,5 @@
 // HTTP caching: ETags, conditional requests and content-addressed URLs.
-import { formatTime } from '../api/meta/time.ts';
+import { formatTime, months, weekdays } from '../api/meta/time.ts';
 import type { HttpRequest, HttpResponse } from './http.ts';
 import { digest } from './tls-handshake.ts';
 
@@ -51,14 +51,12 @@ export function serveHashed(
   });
 }
 
-const days = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
-const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 const dayMs = 86_400_000;
 
 /** `Thu, 01 Jan 2026 00:00:00 GMT` */
 function httpTime(ms: number, zone = 'GMT'): string {
   const text = formatTime(ms);
-  const day = days[(Math.floor(ms / dayMs) + 4) % 7] as string;
+  const day = weekdays[(Math.floor(ms / dayMs) + 4) % 7] as string;
   return `${day}, ${text.slice(8, 10)} ${months[Number(text.slice(5, 7)) - 1] as string} ${text.slice(0, 4)} ${text.slice(11, 19)} ${zone}`;
 }
 

@@ -2,6 +2,7 @@
 import type { Connection } from '../kernel/host.ts';
 import type { Task } from '../kernel/task.ts';
 import type { HttpRequest, HttpResponse } from './http.ts';
+import { queryDecode } from './url-text.ts';
 
 const reasons: Readonly<Record<number, string>> = {
   200: 'OK',
@@ -77,21 +78,16 @@ function parseRequestText(text: string): ParsedText {
       query: search
         .split('&')
         .filter((part) => part !== '')
-        .map((part) => [decode(part.replace(/=.*$/, '')), part.includes('=') ? decode(part.slice(part.indexOf('=') + 1)) : ''] as const),
+        .map(
+          (part) =>
+            [queryDecode(part.replace(/=.*$/, '')), part.includes('=') ? queryDecode(part.slice(part.indexOf('=') + 1)) : ''] as const,
+        ),
       headers,
       ...(bodyEnd > bodyStart ? { body: text.slice(bodyStart, bodyEnd) } : {}),
     },
     closes: headers['connection'] === undefined ? isFirstVersion : headers['connection'].toLowerCase() === 'close',
     rest: text.slice(bodyEnd),
   };
-}
-
-function decode(part: string): string {
-  try {
-    return decodeURIComponent(part.replace(/\+/g, ' '));
-  } catch {
-    return part;
-  }
 }
 
 /** Answers typed requests one after the other; returns when the connection is to be closed. `first` was already received. */

@@ -7,7 +7,7 @@ import { isDns1123Label, isDns1123Subdomain } from '../meta/names.ts';
 import { humanDuration } from '../meta/time.ts';
 import { age, none } from '../printing/cells.ts';
 import { duplicate, forbidden, invalid, notSupported, required, type FieldErrors } from '../validation/field-error.ts';
-import { requestFacts } from './request-facts.ts';
+import { parseSigningRequest } from './request-facts.ts';
 
 const legacySigner = 'kubernetes.io/legacy-unknown';
 const usages = [
@@ -39,7 +39,7 @@ const usages = [
 /** The checks of pkg/apis/certificates/validation for both create and update. */
 function validateRequest({ spec, status }: CertificateSigningRequest, isNew: boolean): FieldErrors {
   const errors: FieldErrors = [];
-  const facts = requestFacts(spec.request ?? '');
+  const facts = parseSigningRequest(spec.request ?? '');
   if (typeof facts === 'string') errors.push(invalid('spec.request', spec.request ?? '', facts));
   const given = spec.usages ?? [];
   if (given.length === 0) errors.push(required('spec.usages'));

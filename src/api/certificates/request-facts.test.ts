@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { encodeBase64 } from '../meta/base64.ts';
-import { requestFacts } from './request-facts.ts';
+import { parseSigningRequest } from './request-facts.ts';
 
 /**
  * `openssl req -new -newkey ed25519 -nodes -subj /O=ops/CN=jane -addext
@@ -15,7 +15,7 @@ const pem =
 
 describe('the content of a signing request', () => {
   it('is read from PKCS #10', () => {
-    expect(requestFacts(encodeBase64(pem))).toMatchObject({
+    expect(parseSigningRequest(encodeBase64(pem))).toMatchObject({
       commonName: 'jane',
       organizations: ['ops'],
       dnsNames: ['a.example'],
@@ -32,6 +32,6 @@ describe('the content of a signing request', () => {
     encodeBase64(pem.replace('-\nM', '-\nA')),
     encodeBase64(pem.replace(/[A-Za-z]{20}\n/, '\n')),
   ])('%# is refused with a reason', (broken) => {
-    expect(typeof requestFacts(broken)).toBe('string');
+    expect(typeof parseSigningRequest(broken)).toBe('string');
   });
 });

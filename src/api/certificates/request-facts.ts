@@ -7,7 +7,7 @@ import { derOid, derParts, derTag, readDer, type DerValue } from '../meta/der.ts
 export interface RequestFacts {
   readonly commonName: string;
   readonly organizations: readonly string[];
-  /** Everything the subject's name consists of: types (as object identifiers) and values. */
+  /** The subject's attributes, as object identifier and value. A simulated request lists only its organizations here. */
   readonly subject: readonly (readonly [string, string])[];
   readonly dnsNames: readonly string[];
   readonly ipAddresses: readonly string[];
@@ -18,13 +18,14 @@ export interface RequestFacts {
 }
 
 /** Parses `spec.request` (base64 of PEM). Returns Go's error message if it is invalid. */
-export function requestFacts(base64: string): RequestFacts | string {
+export function parseSigningRequest(base64: string): RequestFacts | string {
   const pem = decodeBase64(base64);
   const block = pem === undefined ? null : /-----BEGIN ([A-Z ]+)-----([^-]*)-----END \1-----/.exec(pem);
   if (block === null || block[1] !== 'CERTIFICATE REQUEST') return 'PEM block type must be CERTIFICATE REQUEST';
   const bytes = decodeBase64Bytes((block[2] ?? '').replace(/\s+/g, ''));
   if (bytes === undefined) return 'PEM block type must be CERTIFICATE REQUEST';
-  return (bytes[0] === 0x7b ? fromJson(decodeUtf8(bytes)) : fromDer(bytes)) ?? "asn1: structure error: tags don't match";
+  const isJson = bytes[0] === '{'.charCodeAt(0);
+  return (isJson ? fromJson(decodeUtf8(bytes)) : fromDer(bytes)) ?? "asn1: structure error: tags don't match";
 }
 
 function fromJson(text: string): RequestFacts | undefined {
@@ -55,14 +56,16 @@ const commonNameOid = '2.5.4.3';
 const organizationOid = '2.5.4.10';
 const extensionRequestOid = '1.2.840.113549.1.9.14';
 const subjectAltNameOid = '2.5.29.17';
+/** The tags of GeneralName (RFC 5280, 4.2.1.6). */
+const nameTags = { email: 0x81, dns: 0x82, uri: 0x86, ip: 0x87 };
 
 /** RFC 2986: SEQUENCE { SEQUENCE { version, subject, public key, [0] attributes }, algorithm, signature }. */
 function fromDer(bytes: readonly number[]): RequestFacts | undefined {
-  const [outer, rest] = readDer(bytes) ?? [];
+  const [outer, trailing] = readDer(bytes) ?? [];
   const [info, algorithm, signature] = derParts(outer);
   const [version, subject, publicKey, attributes] = derParts(info);
   if (
-    rest !== undefined ||
+    trailing !== undefined ||
     outer?.tag !== derTag.sequence ||
     version?.tag !== derTag.integer ||
     subject?.tag !== derTag.sequence ||
@@ -100,10 +103,10 @@ function alternativeNames(attributes: DerValue | undefined): Pick<RequestFacts, 
       const content = parts.at(-1);
       if (parts[0] === undefined || content === undefined || derOid(parts[0]) !== subjectAltNameOid) continue;
       for (const name of derParts(readDer(content.bytes)?.[0])) {
-        if (name.tag === 0x81) found.emailAddresses.push(decodeUtf8(name.bytes));
-        else if (name.tag === 0x82) found.dnsNames.push(decodeUtf8(name.bytes));
-        else if (name.tag === 0x86) found.uris.push(decodeUtf8(name.bytes));
-        else if (name.tag === 0x87) found.ipAddresses.push(addressText(name.bytes));
+        if (name.tag === nameTags.email) found.emailAddresses.push(decodeUtf8(name.bytes));
+        else if (name.tag === nameTags.dns) found.dnsNames.push(decodeUtf8(name.bytes));
+        else if (name.tag === nameTags.uri) found.uris.push(decodeUtf8(name.bytes));
+        else if (name.tag === nameTags.ip) found.ipAddresses.push(addressText(name.bytes));
       }
     }
   }

@@ -1,9 +1,8 @@
-// SHA-256 (FIPS 180-4), and the ending that kubectl and kustomize put on the names of generated ConfigMaps and Secrets.
+// SHA-256 (FIPS 180-4), and the suffix that kubectl and kustomize put on the names of generated ConfigMaps and Secrets.
 import { ascending } from './order.ts';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { encodeUtf8 } from './base64.ts';
-import { definedFields } from './defined-fields.ts';
 
 /** Lower-case hexadecimal digits of the digest of the text's UTF-8 bytes. */
 export const sha256Hex = (text: string): string => sha256HexOf(encodeUtf8(text));
@@ -28,12 +27,13 @@ export function generatedNameHash(object: {
     map === undefined
       ? null
       : Object.fromEntries(Object.entries(map as Readonly<Record<string, unknown>>).sort(([a], [b]) => ascending(a, b)));
+  // The same text as Go's json.Marshal: sorted keys, and escaped HTML characters.
   const text = JSON.stringify({
-    ...definedFields({ binaryData: object.binaryData === undefined ? undefined : sorted(object.binaryData) }),
+    binaryData: sorted(object.binaryData) ?? undefined,
     data: sorted(object.data),
     kind: object.kind,
     name: object.metadata.name,
-    ...definedFields({ type: object.kind === 'Secret' ? (object.type ?? '') : undefined }),
+    type: object.kind === 'Secret' ? (object.type ?? '') : undefined,
   }).replace(/[<>&\u2028\u2029]/g, (c) => `\\u${c.charCodeAt(0).toString(16).padStart(4, '0')}`);
   return [...sha256Hex(text).slice(0, 10)].map((c) => letters[c] ?? c).join('');
 }

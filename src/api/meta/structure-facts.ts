@@ -49,7 +49,7 @@ export function enumOf(definition: Definition, field: Field): readonly string[] 
   return enumValues[factsOf(definition.name, field.name).enumType ?? ''];
 }
 
-/** Go names of string types, as decoding errors say them. */
+/** The Go names of string types, for decoding errors. */
 export const goTypeFacts: Readonly<Record<string, string>> = {
   'core.v1.PodSpec.restartPolicy': 'v1.RestartPolicy',
   'core.v1.PodSpec.dnsPolicy': 'v1.DNSPolicy',

@@ -109,8 +109,8 @@ function readTime(text: string): number | undefined {
   return fromCivil(year, month, day, hour, minute, second) - offset + fraction;
 }
 
-const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
-const weekdays = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
+export const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
+export const weekdays = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
 
 /** Go's RFC1123Z: `Mon, 02 Jan 2006 15:04:05 +0000` */
 export function rfc1123(time: string | undefined | null): string {
@@ -178,7 +178,7 @@ export function formatDuration(ms: number): string {
   return minutes > 0 ? `${sign}${minutes}m${s}` : `${sign}${s}`;
 }
 
-const unitMs: Readonly<Record<string, number>> = { ns: 1e-6, us: 1e-3, µs: 1e-3, ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
+export const unitMs: Readonly<Record<string, number>> = { ns: 1e-6, us: 1e-3, µs: 1e-3, ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
 
 /** time.ParseDuration in milliseconds; undefined if invalid. */
 export function parseDuration(text: string): number | undefined {

@@ -2,18 +2,19 @@
 import type { Random } from '../host.ts';
 import type { FaultRule, Packet, Verdict } from '../world.ts';
 
-function names(list: readonly string[], other: readonly string[], machine: string): boolean {
-  return list.includes(machine) || (list.includes('*') && !other.includes(machine));
+/** Whether the machine is on this side of a rule. `*` means every machine that the other side does not name. */
+function isOnSide(side: readonly string[], otherSide: readonly string[], machine: string): boolean {
+  return side.includes(machine) || (side.includes('*') && !otherSide.includes(machine));
 }
 
 function applies(rule: FaultRule, packet: Packet): boolean {
   if (rule.family !== undefined && rule.family !== packet.family) return false;
   const { from, to } = packet;
-  if (names(rule.from, rule.to, from.machine) && names(rule.to, rule.from, to.machine)) return true;
-  return rule.oneWay !== true && names(rule.to, rule.from, from.machine) && names(rule.from, rule.to, to.machine);
+  if (isOnSide(rule.from, rule.to, from.machine) && isOnSide(rule.to, rule.from, to.machine)) return true;
+  return rule.oneWay !== true && isOnSide(rule.to, rule.from, from.machine) && isOnSide(rule.from, rule.to, to.machine);
 }
 
-/** All rules together: any drop drops, delays add up. */
+/** Combines all rules: one drop is enough, and delays add up. */
 export function decideVerdict(rules: Iterable<FaultRule>, packet: Packet, random: Random): Verdict {
   let delayMs = 0;
   for (const rule of rules) {

@@ -27,7 +27,7 @@ export type Outcome =
 
 const dashed = (address: string): string => address.replaceAll('.', '-');
 
-/** `name` is in lower case, without the final dot, and lies in the zone. */
+/** Answers a name in the cluster's zone: `[endpoint.|_port._protocol.]service.namespace.svc.zone` or `ip.namespace.pod.zone`. */
 export function answerFromCluster(query: DnsQuery, directory: Directory, options: ZoneOptions): Outcome {
   const { zone, ttl } = options;
   const name = query.name.toLowerCase();
@@ -38,46 +38,52 @@ export function answerFromCluster(query: DnsQuery, directory: Directory, options
     value,
   });
   const records = (...found: DnsAnswer['records']): Outcome => ({ kind: 'records', records: found });
-  const nothing: Outcome = { kind: 'no-such-name' };
+  const addresses = (ips: readonly string[]): Outcome => (query.type === 'A' ? records(...ips.map((ip) => record('A', ip))) : records());
+  const noSuchName: Outcome = { kind: 'no-such-name' };
   const labels = name === zone ? [] : name.slice(0, -zone.length - 1).split('.');
   if (labels.length === 0) return records();
   const type = labels[labels.length - 1];
   if (labels.length === 1 && type === 'dns-version') return records(...(query.type === 'TXT' ? [record('TXT', '1.1.0')] : []));
-  if (type !== 'svc' && type !== 'pod') return nothing;
+  if (type !== 'svc' && type !== 'pod') return noSuchName;
   const namespace = labels[labels.length - 2];
   if (namespace === undefined) return records();
-  if (!directory.hasNamespace(namespace)) return nothing;
+  if (!directory.hasNamespace(namespace)) return noSuchName;
   const rest = labels.slice(0, -2);
   if (type === 'pod') {
-    if (options.pods === 'disabled' || rest.length !== 1) return rest.length === 0 ? records() : nothing;
+    if (options.pods === 'disabled' || rest.length !== 1) return rest.length === 0 ? records() : noSuchName;
     const ip = (rest[0] ?? '').replaceAll('-', '.');
-    if (!/^\d+\.\d+\.\d+\.\d+$/.test(ip)) return nothing;
-    return records(...(query.type === 'A' ? [record('A', ip)] : []));
+    if (!/^\d+\.\d+\.\d+\.\d+$/.test(ip)) return noSuchName;
+    return addresses([ip]);
   }
   const serviceName = rest[rest.length - 1];
   if (serviceName === undefined) return records();
   const service = directory.service(namespace, serviceName);
-  if (service === undefined) return nothing;
-  const before = rest.slice(0, -1);
+  if (service === undefined) return noSuchName;
+  const prefixLabels = rest.slice(0, -1);
   if (service.spec.externalName !== undefined && service.spec.type === 'ExternalName')
-    return before.length === 0 ? { kind: 'alias', target: service.spec.externalName } : nothing;
+    return prefixLabels.length === 0 ? { kind: 'alias', target: service.spec.externalName } : noSuchName;
   const isHeadless = service.spec.clusterIP === 'None';
   const endpoints =
-    isHeadless || before.length === 1
+    isHeadless || prefixLabels.length === 1
       ? endpointsOf(directory.slicesOf(namespace, serviceName), service.spec.publishNotReadyAddresses === true)
       : [];
   const own = `${serviceName}.${namespace}.svc.${zone}`;
 
-  if (before.length === 2 && before[0]?.startsWith('_') === true && before[1]?.startsWith('_') === true) {
-    return srv(query, service, { portName: before[0].slice(1), protocol: before[1].slice(1), own, isHeadless, endpoints }, record);
+  if (prefixLabels.length === 2 && prefixLabels[0]?.startsWith('_') === true && prefixLabels[1]?.startsWith('_') === true) {
+    return srv(
+      query,
+      service,
+      { portName: prefixLabels[0].slice(1), protocol: prefixLabels[1].slice(1), own, isHeadless, endpoints },
+      record,
+    );
   }
-  if (before.length === 1) {
-    const found = endpoints.filter((endpoint) => endpoint.label === before[0]);
-    if (found.length === 0) return nothing;
-    return records(...(query.type === 'A' ? found.map((endpoint) => record('A', endpoint.address)) : []));
+  if (prefixLabels.length === 1) {
+    const found = endpoints.filter((endpoint) => endpoint.label === prefixLabels[0]);
+    if (found.length === 0) return noSuchName;
+    return addresses(found.map(({ address }) => address));
   }
-  if (before.length > 0) return nothing;
-  if (isHeadless && endpoints.length === 0) return nothing;
+  if (prefixLabels.length > 0) return noSuchName;
+  if (isHeadless && endpoints.length === 0) return noSuchName;
   if (query.type === 'SRV') {
     const all = (service.spec.ports ?? []).map((port) => record('SRV', `0 100 ${port.port} ${own}.`));
     return records(
@@ -86,13 +92,8 @@ export function answerFromCluster(query: DnsQuery, directory: Directory, options
         : all),
     );
   }
-  if (query.type !== 'A') return records();
-  if (isHeadless) return records(...endpoints.map((endpoint) => record('A', endpoint.address)));
-  return records(
-    ...(service.spec.clusterIPs ?? [service.spec.clusterIP ?? ''])
-      .filter((ip) => ip !== '' && !ip.includes(':'))
-      .map((ip) => record('A', ip)),
-  );
+  if (isHeadless) return addresses(endpoints.map(({ address }) => address));
+  return addresses((service.spec.clusterIPs ?? [service.spec.clusterIP ?? '']).filter((ip) => ip !== '' && !ip.includes(':')));
 }
 
 interface Target {

@@ -1,4 +1,4 @@
-// The Corefile, as far as our CoreDNS obeys it. Pure.
+// Parses the parts of a Corefile that our CoreDNS supports.
 
 export interface Corefile {
   readonly port: number;
@@ -19,58 +19,61 @@ export interface Corefile {
   readonly hosts: ReadonlyMap<string, string>;
 }
 
-/** Reads the first server block. Throws a plain Error with CoreDNS's messages. */
-export function parseCorefile(text: string): Corefile {
+/** A line, with the lines of the block that it opens. */
+interface Directive {
+  readonly name: string;
+  readonly args: readonly string[];
+  readonly block: Directive[];
+}
+
+/** The top-level directives up to the end of the first block. */
+function readDirectives(text: string): readonly Directive[] {
   const lines = text.split('\n').map((line) => line.replace(/#.*$/, '').trim());
-  let port = 53;
-  let zones: string[] = [];
-  let ttl = 5;
-  let kubeconfig: string | undefined;
-  let pods: Corefile['pods'] = 'disabled';
-  let forward: string[] = [];
-  let healthPort: number | undefined;
-  let readyPort: number | undefined;
-  let metricsPort: number | undefined;
-  let lameduckMs = 0;
-  let log = false;
-  const hosts = new Map<string, string>();
-  let depth = 0;
-  let plugin = '';
+  const parseError = (line: number, problem: string) => new Error(`Corefile:${line} - Error during parsing: ${problem}`);
+  const top: Directive[] = [];
+  const open: Directive[] = [];
   for (const [index, line] of lines.entries()) {
     if (line === '') continue;
-    const words = line.split(/\s+/);
     if (line === '}') {
-      depth--;
-      if (depth < 0) throw new Error(`Corefile:${index + 1} - Error during parsing: Unexpected '}' because no matching opening brace`);
-      if (depth === 0) break;
-      plugin = '';
+      if (open.pop() === undefined) throw parseError(index + 1, "Unexpected '}' because no matching opening brace");
+      if (open.length === 0) return top;
       continue;
     }
-    const opens = words[words.length - 1] === '{';
-    if (opens) words.pop();
-    const [name = '', ...rest] = words;
-    if (depth === 0) port = Number(/:(\d+)$/.exec(name)?.[1] ?? 53);
-    else if (depth === 1) {
-      plugin = name;
-      const own = rest[0]?.replace(/^:/, '');
-      if (!known.has(name)) throw new Error(`Corefile:${index + 1} - Error during parsing: Unknown directive '${name}'`);
-      if (name === 'kubernetes') zones = rest;
-      if (name === 'forward') forward = rest.slice(1);
-      if (name === 'health') healthPort = Number(own ?? 8080);
-      if (name === 'ready') readyPort = Number(own ?? 8181);
-      if (name === 'prometheus') metricsPort = Number(own ?? 9153);
-      if (name === 'log') log = true;
-    } else {
-      if (plugin === 'kubernetes' && name === 'ttl') ttl = Number(rest[0]);
-      if (plugin === 'kubernetes' && name === 'kubeconfig') kubeconfig = rest[0];
-      if (plugin === 'kubernetes' && name === 'pods') pods = rest[0] as Corefile['pods'];
-      if (plugin === 'health' && name === 'lameduck') lameduckMs = Number(rest[0]?.replace('s', '')) * 1000;
-      if (plugin === 'hosts' && name !== 'fallthrough') for (const host of rest) hosts.set(host.toLowerCase(), name);
-    }
-    if (opens) depth++;
+    const words = line.split(/\s+/);
+    const opensBlock = words.at(-1) === '{';
+    const [name = '', ...args] = opensBlock ? words.slice(0, -1) : words;
+    if (open.length === 1 && !known.has(name)) throw parseError(index + 1, `Unknown directive '${name}'`);
+    const directive = { name, args, block: [] };
+    (open.at(-1)?.block ?? top).push(directive);
+    if (opensBlock) open.push(directive);
   }
-  if (depth > 0) throw new Error(`Corefile:${lines.length} - Error during parsing: Unexpected EOF, expecting '}'`);
-  return { port, zones, ttl, kubeconfig, pods, forward, healthPort, readyPort, metricsPort, lameduckMs, log, hosts };
+  if (open.length > 0) throw parseError(lines.length, "Unexpected EOF, expecting '}'");
+  return top;
+}
+
+/** Reads the first server block. Throws a plain Error with CoreDNS's messages. */
+export function parseCorefile(text: string): Corefile {
+  const server = readDirectives(text).at(-1);
+  const plugins = (name: string) => server?.block.filter((each) => each.name === name) ?? [];
+  const argsOf = (plugin: string) => plugins(plugin).at(-1)?.args;
+  const blockOf = (plugin: string) => plugins(plugin).flatMap(({ block }) => block);
+  const option = (plugin: string, name: string) => blockOf(plugin).findLast((each) => each.name === name)?.args[0];
+  const portOf = (plugin: string, fallback: number) => argsOf(plugin) && Number(argsOf(plugin)?.[0]?.replace(/^:/, '') ?? fallback);
+  const hostLines = blockOf('hosts').filter(({ name }) => name !== 'fallthrough');
+  return {
+    port: Number(/:(\d+)$/.exec(server?.name ?? '')?.[1] ?? 53),
+    zones: argsOf('kubernetes') ?? [],
+    ttl: Number(option('kubernetes', 'ttl') ?? 5),
+    kubeconfig: option('kubernetes', 'kubeconfig'),
+    pods: (option('kubernetes', 'pods') ?? 'disabled') as Corefile['pods'],
+    forward: argsOf('forward')?.slice(1) ?? [],
+    healthPort: portOf('health', 8080),
+    readyPort: portOf('ready', 8181),
+    metricsPort: portOf('prometheus', 9153),
+    lameduckMs: Number(option('health', 'lameduck')?.replace('s', '') ?? 0) * 1000,
+    log: plugins('log').length > 0,
+    hosts: new Map(hostLines.flatMap(({ name: address, args }) => args.map((host) => [host.toLowerCase(), address]))),
+  };
 }
 
 const known = new Set([

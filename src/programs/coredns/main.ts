@@ -150,11 +150,7 @@ class NameServer {
     return shuffled;
   }
 
-  *#answerLocally(
-    query: DnsQuery,
-    outcome: NonNullable<ReturnType<typeof answerFromCluster>> | 'not-ready',
-    from: string,
-  ): Task<DnsAnswer> {
+  *#answerLocally(query: DnsQuery, outcome: Outcome | 'not-ready', from: string): Task<DnsAnswer> {
     const { id, name } = query;
     if (outcome === 'not-ready') return { id, status: 'SERVFAIL', records: [] };
     if (outcome.kind === 'no-such-name') return { id, status: 'NXDOMAIN', records: [] };
@@ -188,32 +184,19 @@ class NameServer {
 }
 
 function serveStatus(host: Host, corefile: Corefile, server: NameServer): void {
-  const serve = (port: number | undefined, path: string, isGood: () => boolean, body: () => string): void => {
+  const serve = (port: number | undefined, path: string, respond: () => [status: number, body: string]): void => {
     if (port === undefined) return;
     host.tasks.spawn(
       `http ${port}`,
       serveHttp(host, host.network.listen(`:${port}`, { family: 'probe' }), function* (request) {
         if (request.path !== path) return { status: 404, headers: {}, body: '404 page not found' };
-        return { status: isGood() ? 200 : 503, headers: { 'content-type': 'text/plain' }, body: body() };
+        const [status, body] = respond();
+        return { status, headers: { 'content-type': 'text/plain' }, body };
       }),
     );
   };
-  serve(
-    corefile.healthPort,
-    '/health',
-    () => true,
-    () => 'OK',
-  );
-  serve(
-    corefile.readyPort,
-    '/ready',
-    () => server.isReady,
-    () => (server.isReady ? 'OK' : 'kubernetes'),
-  );
-  serve(
-    corefile.metricsPort,
-    '/metrics',
-    () => true,
-    () => `# TYPE coredns_dns_requests_total counter\ncoredns_dns_requests_total ${server.answered}\n`,
-  );
+  const counter = 'coredns_dns_requests_total';
+  serve(corefile.healthPort, '/health', () => [200, 'OK']);
+  serve(corefile.readyPort, '/ready', () => (server.isReady ? [200, 'OK'] : [503, 'kubernetes']));
+  serve(corefile.metricsPort, '/metrics', () => [200, `# TYPE ${counter} counter\n${counter} ${server.answered}\n`]);
 }

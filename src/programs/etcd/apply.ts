@@ -1,4 +1,4 @@
-// Applies a committed request to the store, identically on every member.
+// Applies a committed request to the store, identically on every member. The caller then commits the store's pending writes.
 import { ascending } from '../../api/meta/order.ts';
 import type {
   Compare,
@@ -19,13 +19,13 @@ import type { Lessor } from './lessor.ts';
 import type { MvccStore } from './mvcc/store.ts';
 import { errors, EtcdError } from './errors.ts';
 
-export type Header = (revision: number) => ResponseHeader;
+export type MakeHeader = (revision: number) => ResponseHeader;
 
 export class Applier {
   constructor(
     private readonly store: MvccStore,
     private readonly lessor: Lessor,
-    private readonly header: Header,
+    private readonly header: MakeHeader,
   ) {}
 
   range(request: RangeRequest): RangeResponse {
@@ -50,28 +50,29 @@ export class Applier {
 
   deleteRange(request: DeleteRangeRequest): DeleteRangeResponse {
     const gone = this.store.deleteRange(request.key, request.rangeEnd);
+    // Attaching a key to the lease '' detaches it.
     for (const kv of gone) if (kv.lease !== '') this.lessor.attach(kv.key, '');
-    const revision = this.store.revision + (this.store.hasPending ? 1 : 0);
+    const revision = this.store.visibleRevision;
     return { header: this.header(revision), deleted: gone.length, prevKvs: request.prevKv === true ? gone : [] };
   }
 
   txn(request: TxnRequest): TxnResponse {
     // A transaction is atomic: check all chosen branches before the first write.
-    const path = this.choose(request);
-    this.check(path);
-    return this.run(path);
+    const branch = this.choose(request);
+    this.check(branch);
+    return this.run(branch);
   }
 
   /** The branch that each (nested) transaction takes, decided on the state before any of its writes. */
-  private choose(request: TxnRequest): Path {
+  private choose(request: TxnRequest): ChosenBranch {
     const succeeded = request.compare.every((compare) => this.holds(compare));
     const ops = succeeded ? request.success : request.failure;
     return { succeeded, ops, nested: ops.map((op) => ('txn' in op ? this.choose(op.txn) : undefined)) };
   }
 
-  private check(path: Path): void {
-    path.ops.forEach((op, i) => {
-      const nested = path.nested[i];
+  private check(branch: ChosenBranch): void {
+    branch.ops.forEach((op, i) => {
+      const nested = branch.nested[i];
       if (nested !== undefined) this.check(nested);
       else if ('put' in op) {
         const lease = op.put.lease ?? '';
@@ -86,29 +87,29 @@ export class Applier {
     });
   }
 
-  private run(path: Path): TxnResponse {
-    const responses = path.ops.map((op, i): ResponseOp => {
-      const nested = path.nested[i];
+  private run(branch: ChosenBranch): TxnResponse {
+    const responses = branch.ops.map((op, i): ResponseOp => {
+      const nested = branch.nested[i];
       if (nested !== undefined) return { txn: this.run(nested) };
       if ('range' in op) return { range: this.range(op.range) };
       if ('put' in op) return { put: this.put(op.put) };
       return { deleteRange: this.deleteRange((op as RequestOp & { deleteRange: DeleteRangeRequest }).deleteRange) };
     });
-    return { header: this.header(this.store.revision + (this.store.hasPending ? 1 : 0)), succeeded: path.succeeded, responses };
+    return { header: this.header(this.store.visibleRevision), succeeded: branch.succeeded, responses };
   }
 
   private holds(compare: Compare): boolean {
     const found = this.store.list(compare.key, compare.rangeEnd);
-    // A key that is not there has version, revisions and lease 0, and no value at all.
+    // A missing key has version and revisions 0, no lease (''), and no value to compare.
     if (found.length === 0) return compare.target !== 'VALUE' && compareHolds(compare, compare.target === 'LEASE' ? '' : 0);
     return found.every((kv) => compareHolds(compare, field(kv, compare.target)));
   }
 }
 
-interface Path {
+interface ChosenBranch {
   readonly succeeded: boolean;
   readonly ops: readonly RequestOp[];
-  readonly nested: readonly (Path | undefined)[];
+  readonly nested: readonly (ChosenBranch | undefined)[];
 }
 
 function field(kv: KeyValue, target: Compare['target']): unknown {

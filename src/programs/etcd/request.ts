@@ -10,6 +10,7 @@ import type {
   TxnRequest,
 } from '../../wire/etcd-rpc.ts';
 import { errors, EtcdError } from './errors.ts';
+import { isInRange } from './mvcc/store.ts';
 import type { Alarm } from './server-snapshot.ts';
 
 export type Request =
@@ -122,13 +123,8 @@ function checkTouchedOnce(ops: readonly RequestOp[]): void {
   for (const op of ops) {
     if (!('deleteRange' in op)) continue;
     const { key, rangeEnd } = op.deleteRange;
-    for (const put of puts) if (covers(key, rangeEnd, put)) throw new EtcdError(errors.duplicateKey);
+    for (const put of puts) if (isInRange(put, key, rangeEnd)) throw new EtcdError(errors.duplicateKey);
   }
-}
-
-function covers(key: string, rangeEnd: string | undefined, put: string): boolean {
-  if (rangeEnd === undefined || rangeEnd === '') return put === key;
-  return put >= key && (rangeEnd === '\0' || put < rangeEnd);
 }
 
 export type { Compare };

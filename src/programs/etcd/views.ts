@@ -1,5 +1,5 @@
 // A member's debug views: the Raft state, the end of the log, and the keys.
-import type { KeyValue } from '../../wire/etcd-rpc.ts';
+import type { EtcdMember, KeyValue } from '../../wire/etcd-rpc.ts';
 import type { ConfChangeEntry } from '../../raft/confchange/conf-change.ts';
 import type { Entry } from '../../raft/message.ts';
 import type { MemberChange, Proposal } from './request.ts';
@@ -19,16 +19,8 @@ export interface RaftView {
   readonly firstIndex: number;
   readonly revision: number;
   readonly compactRevision: number;
-  readonly members: readonly {
-    readonly id: string;
-    readonly name: string;
-    readonly peerUrls: readonly string[];
-    readonly clientUrls: readonly string[];
-    readonly isLearner: boolean;
-    /** On the leader: how much of the log it is known to have. */
-    readonly match?: number;
-    readonly connected: boolean;
-  }[];
+  /** `match`, on the leader: the last index that the member is known to have. */
+  readonly members: readonly (EtcdMember & { readonly match?: number; readonly connected: boolean })[];
   /** The last entries, oldest first. */
   readonly log: readonly LogCell[];
 }

@@ -9,14 +9,15 @@ export interface Check {
   readonly problem: (context: Context) => string | undefined;
 }
 
+/** Fails if the file exists. "Available" is kubeadm's word for a path that is still free. */
 export function fileAvailable(path: string): Check {
   return {
-    name: `FileAvailable-${path.replace(/[/.]/g, '-').replace(/-([a-z]+)$/, '.$1')}`,
+    name: `FileAvailable-${path.replaceAll('/', '-')}`,
     problem: (context) => (context.exists(path) ? `${path} already exists` : undefined),
   };
 }
 
-export function folderEmpty(path: string): Check {
+export function dirAvailable(path: string): Check {
   return {
     name: `DirAvailable-${path.replace(/\//g, '-')}`,
     problem: (context) => (context.host.disk.list(path).length > 0 ? `${path} is not empty` : undefined),

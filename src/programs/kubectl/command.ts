@@ -18,8 +18,8 @@ export interface Command {
   /** If false, flag parsing stops at the first argument (exec). */
   readonly interspersed?: boolean;
   readonly hidden?: boolean;
-  /** A parent command called alone prints its help. true: to stdout, exit 0. 'refuses': to stdout, exit 1. Unset: to stderr, exit 1. */
-  readonly helps?: true | 'refuses';
+  /** A parent command called alone prints its help. By default it prints to stderr and exits with 1. */
+  readonly helpOnStdout?: 'exit 0' | 'exit 1';
   run?(k: Kubectl, flags: ParsedFlags): Task<ExitCode | void>;
 }
 

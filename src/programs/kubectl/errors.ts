@@ -1,6 +1,7 @@
 // kubectl's error types and how it prints them (k8s.io/kubectl/pkg/cmd/util CheckErr).
 import { ApiError } from '../../client/api-error.ts';
 import type { Status } from '../../api/meta/object.ts';
+import type { Task } from '../../kernel/task.ts';
 
 /** Printed as `error: message`, unless the message has that prefix already. */
 export class CommandError extends Error {
@@ -124,4 +125,14 @@ function invalidText(status: Status): string {
   if (causes.length === 0) return text;
   if (causes.length === 1) return `${text}: ${causes[0]}`;
   return `${text}: \n${causes.map((cause) => `* ${cause}`).join('\n')}`;
+}
+
+/** Returns the task's error, or null. A spawned task needs this, because an exception would end the process. */
+export function* catchError(task: Task<void>): Task<unknown> {
+  try {
+    yield* task;
+    return null;
+  } catch (error) {
+    return error;
+  }
 }

@@ -1,4 +1,5 @@
 // Command-line flags as pflag reads them, with its error texts.
+import { unitMs } from '../../api/meta/time.ts';
 
 export type FlagType = 'bool' | 'string' | 'int' | 'int64' | 'strings' | 'array' | 'duration' | 'tristate';
 
@@ -90,8 +91,6 @@ export function parseBool(text: string): boolean | undefined {
   return undefined;
 }
 
-const unitMs: Readonly<Record<string, number>> = { ns: 1e-6, us: 1e-3, µs: 1e-3, ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
-
 export function parseGoDuration(text: string): number | undefined {
   if (text === '0') return 0;
   if (!/^[+-]?((\d+\.?\d*|\.\d+)(ns|us|µs|ms|s|m|h))+$/.test(text)) return undefined;
@@ -134,62 +133,45 @@ export function parseFlags(
   const values = new Map<string, string[]>();
   const args: string[] = [];
   const given: [string, string][] = [];
-  let argsBeforeDash = -1;
   const put = (spec: FlagSpec, value: string): void => {
     check(spec, value);
     given.push([spec.name, value]);
-    const list = values.get(spec.name);
-    if (list === undefined) values.set(spec.name, [value]);
-    else list.push(value);
+    values.set(spec.name, [...(values.get(spec.name) ?? []), value]);
   };
-  for (let i = 0; i < words.length; i++) {
-    const word = words[i] as string;
-    if (word === '--') {
-      argsBeforeDash = args.length;
-      args.push(...words.slice(i + 1));
-      break;
-    }
-    if (!word.startsWith('-') || word === '-') {
-      args.push(word);
-      if (options.interspersed === false) {
-        args.push(...words.slice(i + 1));
-        break;
-      }
-      continue;
-    }
-    if (word.startsWith('--')) {
-      const equals = word.indexOf('=');
-      const name = equals < 0 ? word.slice(2) : word.slice(2, equals);
-      if (name === '' || name.startsWith('-') || name.startsWith('=')) throw new FlagError(`bad flag syntax: ${word}`);
-      const spec = byName.get(name.replaceAll('_', '-'));
-      if (spec === undefined) throw new FlagError(`unknown flag: --${name}`);
-      const bare = bareOf(spec);
-      if (equals >= 0) put(spec, word.slice(equals + 1));
-      else if (bare !== undefined) put(spec, bare);
-      else if (i + 1 < words.length) put(spec, words[++i] as string);
-      else throw new FlagError(`flag needs an argument: --${name}`);
-      continue;
-    }
-    let letters = word.slice(1);
-    while (letters !== '') {
+  const rest = [...words];
+
+  /** `--name`, `--name=value` or `--name value`. */
+  function readLong(word: string): void {
+    const equals = word.indexOf('=');
+    const name = equals < 0 ? word.slice(2) : word.slice(2, equals);
+    if (name === '' || name.startsWith('-') || name.startsWith('=')) throw new FlagError(`bad flag syntax: ${word}`);
+    const spec = byName.get(name.replaceAll('_', '-'));
+    if (spec === undefined) throw new FlagError(`unknown flag: --${name}`);
+    const value = equals >= 0 ? word.slice(equals + 1) : (bareOf(spec) ?? rest.shift());
+    if (value === undefined) throw new FlagError(`flag needs an argument: --${name}`);
+    put(spec, value);
+  }
+
+  /** `-it`, `-n=value`, `-nvalue` or `-n value`, without the dash. */
+  function readShort(cluster: string): void {
+    for (let letters = cluster; letters !== ''; letters = letters.slice(1)) {
       const letter = letters.charAt(0);
       const spec = byShort.get(letter);
       if (spec === undefined) throw new FlagError(`unknown shorthand flag: '${letter}' in -${letters}`);
-      const bare = bareOf(spec);
-      if (letters.length > 1 && letters[1] === '=') {
-        put(spec, letters.slice(2));
-        break;
-      }
-      if (bare !== undefined) {
-        put(spec, bare);
-        letters = letters.slice(1);
-        continue;
-      }
-      if (letters.length > 1) put(spec, letters.slice(1));
-      else if (i + 1 < words.length) put(spec, words[++i] as string);
-      else throw new FlagError(`flag needs an argument: '${letter}' in -${letters}`);
-      break;
+      if (letters[1] === '=') return put(spec, letters.slice(2));
+      const value = bareOf(spec) ?? (letters.slice(1) || rest.shift());
+      if (value === undefined) throw new FlagError(`flag needs an argument: '${letter}' in -${letters}`);
+      put(spec, value);
+      if (bareOf(spec) === undefined) return;
     }
   }
-  return new ParsedFlags(byName, values, args, argsBeforeDash, given);
+
+  for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
+    if (word === '--') return new ParsedFlags(byName, values, [...args, ...rest], args.length, given);
+    if (word.startsWith('--')) readLong(word);
+    else if (word.startsWith('-') && word !== '-') readShort(word.slice(1));
+    else if (options.interspersed === false) args.push(word, ...rest.splice(0));
+    else args.push(word);
+  }
+  return new ParsedFlags(byName, values, args, -1, given);
 }

@@ -100,12 +100,12 @@ export function* runKubectl(host: Host, args: readonly string[], connect: Connec
     }
     if (command.run === undefined) {
       const word = flags.args[0];
-      if (word !== undefined && command.helps !== true) throw unknownCommand(command, path, flags.args);
-      if (command === rootCommand || command.helps === true) {
+      if (word !== undefined && command.helpOnStdout !== 'exit 0') throw unknownCommand(command, path, flags.args);
+      if (command === rootCommand || command.helpOnStdout === 'exit 0') {
         host.output.write(helpText(command, path));
         return 0;
       }
-      host.output[command.helps === 'refuses' ? 'write' : 'error'](helpText(command, path));
+      host.output[command.helpOnStdout === 'exit 1' ? 'write' : 'error'](helpText(command, path));
       return 1;
     }
     const missing = (command.flags ?? [])

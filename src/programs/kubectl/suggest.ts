@@ -3,8 +3,8 @@ import type { Command } from './command.ts';
 import { rootGroups } from './command-groups.ts';
 
 export function suggestionsFor(word: string, commands: readonly Command[]): string[] {
-  const places = rootGroups.flatMap(([, names]) => names);
-  const place = (name: string): number => (places.includes(name) ? places.indexOf(name) : places.length);
+  const helpOrder = rootGroups.flatMap(([, names]) => names);
+  const rank = (name: string): number => (helpOrder.includes(name) ? helpOrder.indexOf(name) : helpOrder.length);
   return commands
     .filter(
       (each) =>
@@ -12,10 +12,10 @@ export function suggestionsFor(word: string, commands: readonly Command[]): stri
         (distance(word.toLowerCase(), each.name.toLowerCase()) <= 2 || each.name.toLowerCase().startsWith(word.toLowerCase())),
     )
     .map((each) => each.name)
-    .sort((a, b) => place(a) - place(b));
+    .sort((a, b) => rank(a) - rank(b));
 }
 
-/** Levenshtein's. */
+/** The Levenshtein distance. */
 export function distance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, index) => index);
   for (let i = 1; i <= a.length; i++) {

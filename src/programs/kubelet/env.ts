@@ -1,6 +1,6 @@
 // Environment variables of a container: its own, those of ConfigMaps, Secrets and fields, and those of Services.
 import { memoizeByIdentity } from '../../api/meta/memoize.ts';
-import type { ConfigMap, Container, Pod, Service } from '../../api/generated/core-v1.ts';
+import type { ConfigMap, ConfigMapEnvSource, Container, EnvVarSource, Pod, Service } from '../../api/generated/core-v1.ts';
 import { decodeBase64Bytes, decodeUtf8 } from '../../api/meta/base64.ts';
 import type { ApiObject } from '../../api/meta/object.ts';
 import { milliValue, wholeValue } from '../../api/meta/quantity.ts';
@@ -18,55 +18,43 @@ export interface EnvSources {
   readonly allocatable: Readonly<Record<string, string>>;
 }
 
-/** Throws ConfigError. */
+/** The container's environment: `envFrom`, then `env`, then the variables of Services. Throws ConfigError. */
 export function computeEnv(pod: Pod, container: Container, sources: EnvSources): { readonly name: string; readonly value: string }[] {
   const values = new Map<string, string>();
   for (const from of container.envFrom ?? []) {
-    const isMap = from.configMapRef !== undefined;
-    const ref = from.configMapRef ?? from.secretRef;
-    const name = ref?.name ?? '';
-    const data = sources.data(isMap ? 'configmap' : 'secret', name);
-    if (data === undefined) {
-      if (ref?.optional === true) continue;
-      throw new ConfigError(`${isMap ? 'configmap' : 'secret'} "${name}" not found`);
-    }
+    const kind = from.configMapRef === undefined ? 'secret' : 'configmap';
+    const data = referencedData(sources, kind, from.configMapRef ?? from.secretRef ?? {});
     for (const key of Object.keys(data).sort()) values.set(`${from.prefix ?? ''}${key}`, data[key] ?? '');
   }
   const services = computeServiceEnv(pod, sources.services);
-  for (const variable of container.env ?? []) {
-    if (variable.valueFrom === undefined) {
-      values.set(
-        variable.name,
-        expand(variable.value ?? '', (name) => values.get(name) ?? services.get(name)),
-      );
-      continue;
-    }
-    const { fieldRef, resourceFieldRef, configMapKeyRef, secretKeyRef } = variable.valueFrom;
-    if (fieldRef !== undefined) values.set(variable.name, podField(pod, fieldRef.fieldPath, sources));
-    if (resourceFieldRef !== undefined) values.set(variable.name, resourceField(pod, container, resourceFieldRef, sources.allocatable));
-    const ref = configMapKeyRef ?? secretKeyRef;
-    if (ref === undefined) continue;
-    const kind = configMapKeyRef === undefined ? 'secret' : 'configmap';
-    const data = sources.data(kind, ref.name ?? '');
-    if (data === undefined) {
-      if (ref.optional === true) continue;
-      throw new ConfigError(`${kind} "${ref.name}" not found`);
-    }
-    const value = data[ref.key];
-    if (value === undefined) {
-      if (ref.optional === true) continue;
-      const namespace = pod.metadata.namespace ?? 'default';
-      throw new ConfigError(
-        kind === 'secret'
-          ? `couldn't find key ${ref.key} in Secret ${namespace}/${ref.name}`
-          : `couldn't find key ${ref.key} in ConfigMap ${namespace}/${ref.name}`,
-      );
-    }
-    values.set(variable.name, value);
+  const lookUp = (name: string) => values.get(name) ?? services.get(name);
+  for (const { name, value = '', valueFrom } of container.env ?? []) {
+    const resolved = valueFrom === undefined ? expand(value, lookUp) : resolveValueFrom(pod, container, valueFrom, sources);
+    if (resolved !== undefined) values.set(name, resolved);
   }
   // Services' variables come last and never override the container's own.
   for (const [name, value] of services) if (!values.has(name)) values.set(name, value);
   return [...values].map(([name, value]) => ({ name, value }));
+}
+
+/** The data of a ConfigMap or Secret. A missing optional one counts as empty. */
+function referencedData(sources: EnvSources, kind: 'configmap' | 'secret', { name = '', optional }: ConfigMapEnvSource) {
+  const data = sources.data(kind, name);
+  if (data === undefined && optional !== true) throw new ConfigError(`${kind} "${name}" not found`);
+  return data ?? {};
+}
+
+/** Returns undefined if an optional reference is missing. */
+function resolveValueFrom(pod: Pod, container: Container, from: EnvVarSource, sources: EnvSources): string | undefined {
+  if (from.fieldRef !== undefined) return podField(pod, from.fieldRef.fieldPath, sources);
+  if (from.resourceFieldRef !== undefined) return resourceField(pod, container, from.resourceFieldRef, sources.allocatable);
+  const ref = from.configMapKeyRef ?? from.secretKeyRef;
+  if (ref === undefined) return undefined;
+  const isSecret = from.configMapKeyRef === undefined;
+  const value = referencedData(sources, isSecret ? 'secret' : 'configmap', ref)[ref.key];
+  if (value !== undefined || ref.optional === true) return value;
+  const namespace = pod.metadata.namespace ?? 'default';
+  throw new ConfigError(`couldn't find key ${ref.key} in ${isSecret ? 'Secret' : 'ConfigMap'} ${namespace}/${ref.name}`);
 }
 
 /** `$(NAME)` is replaced when NAME is known; `$$(NAME)` stays `$(NAME)`. */

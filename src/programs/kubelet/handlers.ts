@@ -5,6 +5,7 @@ import type { Task } from '../../kernel/task.ts';
 import { NetworkError } from '../../kernel/network/network-error.ts';
 import type { HttpResponse } from '../../wire/http.ts';
 import { HttpClient } from '../../wire/http-client.ts';
+import { queryDecode } from '../../wire/url-text.ts';
 import type { Kubelet } from './kubelet.ts';
 import { readySandbox } from './pod-runtime.ts';
 import { RuntimeFailure } from './runtime-client.ts';
@@ -150,20 +151,12 @@ const splitQuery = memoize((whole: string) => {
     .split('&')
     .filter((part) => part !== '')
     .map((part) => part.split('='));
-  return { path, query: pairs.map(([name = '', ...value]) => [decode(name), decode(value.join('='))] as const) };
+  return { path, query: pairs.map(([name = '', ...value]) => [queryDecode(name), queryDecode(value.join('='))] as const) };
 });
 
 /** 0: no limit, as for hooks. */
 const limits = (timeoutMs: number): { readonly timeoutMs?: number; readonly dialTimeoutMs?: number } =>
   timeoutMs > 0 ? { timeoutMs, dialTimeoutMs: timeoutMs } : {};
-
-function decode(part: string): string {
-  try {
-    return decodeURIComponent(part.replace(/\+/g, ' '));
-  } catch {
-    return part;
-  }
-}
 
 function* runTcp(kubelet: Kubelet, address: string, timeoutMs: number): Task<Attempt> {
   try {

@@ -4,20 +4,20 @@ import type { Task } from '../../kernel/task.ts';
 import type { HttpResponse } from '../../wire/http.ts';
 import { family, metricsAnswer, processFamilies, Counter, type Family, type Sample } from '../../wire/metrics.ts';
 import { buildFamily } from '../images/build-info.ts';
-import { nodeUsage, samples, type Sample as Figures } from './figures.ts';
+import { nodeUsage, fetchContainerUsage, type ContainerUsage } from './stats.ts';
 import type { Kubelet } from './kubelet.ts';
 
-/** `what` follows /metrics/. */
-export function* answerMetrics(kubelet: Kubelet, what: string): Task<HttpResponse> {
-  switch (what) {
+/** Serves /metrics/<subpath>. */
+export function* answerMetrics(kubelet: Kubelet, subpath: string): Task<HttpResponse> {
+  switch (subpath) {
     case '':
       return metricsAnswer(ownFamilies(kubelet));
     case 'cadvisor':
-      return metricsAnswer(containerFamilies(kubelet, yield* samples(kubelet)));
+      return metricsAnswer(containerFamilies(kubelet, yield* fetchContainerUsage(kubelet)));
     case 'probes':
       return metricsAnswer([probeFamily(kubelet)]);
     case 'resource':
-      return metricsAnswer(resourceFamilies(kubelet, yield* samples(kubelet)));
+      return metricsAnswer(resourceFamilies(kubelet, yield* fetchContainerUsage(kubelet)));
     default:
       return { status: 404, headers: { 'content-type': 'text/plain; charset=utf-8' }, body: '404 page not found\n' };
   }
@@ -39,8 +39,9 @@ function ownFamilies(kubelet: Kubelet): readonly Family[] {
     if (pod.sandboxes.some(({ state }) => state === 'SANDBOX_READY')) running++;
     for (const { state } of pod.containers) containers.add(stateNames[state]);
   }
+  const startedWallMs = host.clock.wallMs() - (host.clock.nowMs() - kubelet.startedMs);
   return [
-    ...processFamilies(host, host.clock.wallMs() - (host.clock.nowMs() - kubelet.startedMs)),
+    ...processFamilies(host, startedWallMs),
     buildFamily(config.version),
     requestsFamily(kubelet.requests),
     family('gauge', 'kubelet_node_name', '[ALPHA] Always 1; the label says which node this is.', [
@@ -64,14 +65,14 @@ function probeFamily(kubelet: Kubelet): Family {
   return family('counter', 'prober_probe_total', '[BETA] Probes of containers, by what they are for and how they ended.', found);
 }
 
-const podLabels = ({ worker: { pod } }: Figures): { readonly namespace: string; readonly pod: string } => ({
+const podLabels = ({ worker: { pod } }: ContainerUsage): { readonly namespace: string; readonly pod: string } => ({
   namespace: pod.metadata.namespace ?? 'default',
   pod: pod.metadata.name,
 });
 
-function containerFamilies(kubelet: Kubelet, all: readonly Figures[]): readonly Family[] {
+function containerFamilies(kubelet: Kubelet, all: readonly ContainerUsage[]): readonly Family[] {
   const atMs = kubelet.host.clock.wallMs();
-  const rows = (value: (figures: Figures) => number): readonly Sample[] =>
+  const rows = (value: (figures: ContainerUsage) => number): readonly Sample[] =>
     all.map((each) => ({
       labels: { container: each.container.metadata.name, image: each.container.image, name: each.container.id, ...podLabels(each) },
       value: value(each),
@@ -101,17 +102,17 @@ function containerFamilies(kubelet: Kubelet, all: readonly Figures[]): readonly 
   ];
 }
 
-function resourceFamilies(kubelet: Kubelet, all: readonly Figures[]): readonly Family[] {
+function resourceFamilies(kubelet: Kubelet, all: readonly ContainerUsage[]): readonly Family[] {
   const atMs = kubelet.host.clock.wallMs();
   const node = nodeUsage(all);
-  const pods = new Map<string, { readonly first: Figures; cpuMs: number; memoryBytes: number }>();
+  const pods = new Map<string, { readonly first: ContainerUsage; cpuMs: number; memoryBytes: number }>();
   for (const each of all) {
     const sum = pods.get(each.worker.uid) ?? { first: each, cpuMs: 0, memoryBytes: 0 };
     sum.cpuMs += each.cpuMs;
     sum.memoryBytes += each.memoryBytes;
     pods.set(each.worker.uid, sum);
   }
-  const ofContainers = (value: (figures: Figures) => number, time: { readonly atMs?: number }): readonly Sample[] =>
+  const ofContainers = (value: (figures: ContainerUsage) => number, time: { readonly atMs?: number }): readonly Sample[] =>
     all.map((each) => ({ labels: { container: each.container.metadata.name, ...podLabels(each) }, value: value(each), ...time }));
   const ofPods = (value: (sum: { readonly cpuMs: number; readonly memoryBytes: number }) => number): readonly Sample[] =>
     [...pods.values()].map((sum) => ({ labels: podLabels(sum.first), value: value(sum), atMs }));

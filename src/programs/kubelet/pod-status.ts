@@ -178,43 +178,35 @@ function computeExtras(container: Container): Partial<ContainerStatus> {
 
 // ---------------------------------------------------------------- phase
 
+function initProgress(container: Container, status: ContainerStatus | undefined): 'pending' | 'failed' | 'done' {
+  if (status === undefined) return 'pending';
+  const { state, lastState, started } = status;
+  if (isSidecar(container)) return started || state.terminated !== undefined ? 'done' : 'pending';
+  if (state.running !== undefined) return 'pending';
+  if (state.terminated !== undefined) return state.terminated.exitCode === 0 ? 'done' : 'failed';
+  return lastState.terminated?.exitCode === 0 ? 'done' : 'pending';
+}
+
+/** `ended`: the container failed, or waits for its restart. */
+function containerProgress(status: ContainerStatus | undefined): 'unknown' | 'running' | 'waiting' | 'succeeded' | 'ended' {
+  if (status === undefined) return 'unknown';
+  if (status.state.running !== undefined) return 'running';
+  if (status.state.terminated?.exitCode === 0) return 'succeeded';
+  return (status.state.terminated ?? status.lastState.terminated) === undefined ? 'waiting' : 'ended';
+}
+
 /** kubelet's getPhase. */
 function computePhase(pod: Pod, statuses: readonly ContainerStatus[], isTerminal: boolean): PodPhase {
   const byName = new Map(statuses.map((status) => [status.name, status]));
-  let pendingInit = 0;
-  let failedInit = 0;
-  for (const container of pod.spec.initContainers ?? []) {
-    const status = byName.get(container.name);
-    if (status === undefined) {
-      pendingInit++;
-    } else if (isSidecar(container)) {
-      if (!status.started && status.state.terminated === undefined) pendingInit++;
-    } else if (status.state.running !== undefined) pendingInit++;
-    else if (status.state.terminated !== undefined) {
-      if (status.state.terminated.exitCode !== 0) failedInit++;
-    } else if (status.lastState.terminated !== undefined) {
-      if (status.lastState.terminated.exitCode !== 0) pendingInit++;
-    } else pendingInit++;
-  }
-  let unknown = 0;
-  let running = 0;
-  let waiting = 0;
-  let stopped = 0;
-  let succeeded = 0;
-  for (const container of pod.spec.containers) {
-    const status = byName.get(container.name);
-    if (status === undefined) unknown++;
-    else if (status.state.running !== undefined) running++;
-    else if (status.state.terminated !== undefined) {
-      stopped++;
-      if (status.state.terminated.exitCode === 0) succeeded++;
-    } else if (status.lastState.terminated !== undefined) stopped++;
-    else waiting++;
-  }
+  const inits = (pod.spec.initContainers ?? []).map((container) => initProgress(container, byName.get(container.name)));
+  const counts = { unknown: 0, running: 0, waiting: 0, succeeded: 0, ended: 0 };
+  for (const { name } of pod.spec.containers) counts[containerProgress(byName.get(name))]++;
+  const { unknown, running, waiting, succeeded, ended } = counts;
+  const stopped = succeeded + ended;
   const policy = pod.spec.restartPolicy ?? 'Always';
-  if (failedInit > 0 && policy === 'Never') return 'Failed';
+  if (inits.includes('failed') && policy === 'Never') return 'Failed';
   const hasStartedRegular = running + stopped > 0;
-  if (pendingInit > 0 && !hasStartedRegular && !isTerminal) return 'Pending';
+  if (inits.includes('pending') && !hasStartedRegular && !isTerminal) return 'Pending';
   if (waiting > 0 && !isTerminal) return 'Pending';
   if (running > 0 && unknown === 0) return 'Running';
   if (running === 0 && stopped > 0 && unknown === 0) {

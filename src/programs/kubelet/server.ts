@@ -10,7 +10,7 @@ import { type Peer, serveHttp, type StreamReply } from '../../wire/http-server.t
 import type { HttpStream } from '../../wire/http-client.ts';
 import { issueCertificate, loadCertificates, loadKeyPair, verifyPeer } from '../../wire/tls-handshake.ts';
 import type { KeyPair } from '../../wire/tls.ts';
-import { summary } from './figures.ts';
+import { summary } from './stats.ts';
 import type { Kubelet } from './kubelet.ts';
 import { answerMetrics } from './metrics.ts';
 import { readySandbox } from './pod-runtime.ts';

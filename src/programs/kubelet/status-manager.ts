@@ -1,25 +1,31 @@
-// Sends pod statuses to the API server, one pod at a time: a GET, then a patch of the differences. Deletes pods that have terminated.
+// Sends pod statuses to the API server, one pod at a time: a GET, then a patch of the differences. When a pod that is being deleted has
+// terminated, it removes the pod from the API.
 import type { Pod, PodStatus } from '../../api/generated/core-v1.ts';
 import { refs, strategicPatch } from '../../client/resources.ts';
 import type { Mailbox, PrivilegedHost } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
-import { isNotFound, isRequestError } from '../../client/api-error.ts';
+import { ignoring, isNotFound, isRequestError } from '../../client/api-error.ts';
 import type { ApiClient } from '../../client/contract.ts';
 import { diffStatus } from './status-patch.ts';
 
+/** One pod, by the kubelet's own uid for it. */
 interface Entry {
   readonly namespace: string;
   readonly name: string;
+  /** The uid in the API. For a static pod it is the mirror pod's, and undefined while there is none. */
   apiUid: string | undefined;
   status: PodStatus;
+  /** Counts changes. The status needs sending while this differs from `sentVersion`. */
   version: number;
   sentVersion: number;
-  /** The pod has ended here, nothing of it is left: it may be deleted from the API. */
+  /** The pod has terminated and is cleaned up, so it may be deleted from the API. */
   isFinished: boolean;
   isQueued: boolean;
   /** The status last seen in the API, if any. */
-  served: PodStatus | undefined;
+  apiStatus: PodStatus | undefined;
+  /** Whether a timer is running that will compare `apiStatus` with ours again. */
   isChecking: boolean;
+  /** The trace event that caused the latest change. */
   cause: number;
 }
 
@@ -34,13 +40,14 @@ const ownConditions = new Set([
   'PodResizeInProgress',
 ]);
 
-/** Whether the API has another status than we last worked out. */
-function differs({ served, status }: Entry): boolean {
-  return served !== undefined && diffStatus(served, mergeStatus(served, status)) !== undefined;
+/** Whether the status in the API differs from ours. */
+function differs({ apiStatus, status }: Entry): boolean {
+  return apiStatus !== undefined && diffStatus(apiStatus, mergeStatus(apiStatus, status)) !== undefined;
 }
 
 export class StatusManager {
   readonly #host: PrivilegedHost;
+  /** Undefined for a standalone kubelet, which only keeps the statuses. */
   readonly #client: ApiClient | undefined;
   readonly #entries = new Map<string, Entry>();
   readonly #queue: Mailbox<string>;
@@ -68,7 +75,7 @@ export class StatusManager {
         sentVersion: 0,
         isFinished: false,
         isQueued: false,
-        served: undefined,
+        apiStatus: undefined,
         isChecking: false,
         cause: 0,
       };
@@ -80,7 +87,7 @@ export class StatusManager {
     this.#enqueue(uid, entry);
   }
 
-  /** Static pods: their mirror pod came, or came again. */
+  /** Called when a static pod's mirror pod is created or recreated. */
   setApiUid(uid: string, apiUid: string | undefined): void {
     const entry = this.#entries.get(uid);
     if (entry === undefined || entry.apiUid === apiUid) return;
@@ -89,11 +96,11 @@ export class StatusManager {
     if (apiUid !== undefined) this.#enqueue(uid, entry);
   }
 
-  /** Notes the status in the API. Changes by others, e.g. marking a lost node's pods not ready, are corrected in the next round. */
-  observe(uid: string, served: PodStatus | undefined): void {
+  /** Notes the status in the API. Changes by others, e.g. marking a lost node's pods not ready, are corrected after 10 s. */
+  observe(uid: string, apiStatus: PodStatus | undefined): void {
     const entry = this.#entries.get(uid);
     if (entry === undefined) return;
-    entry.served = served;
+    entry.apiStatus = apiStatus;
     if (entry.isChecking || this.#client === undefined || !differs(entry)) return;
     entry.isChecking = true;
     this.#host.tasks.spawn('status check', this.#check(uid, entry));
@@ -145,7 +152,7 @@ export class StatusManager {
     }
   }
 
-  /** Like upstream, retries an unsent status after 10 s. */
+  /** Retries after 10 s. Newer statuses of this pod wait for that retry too. */
   #retryLater(uid: string, entry: Entry): void {
     if (entry.isQueued) return;
     entry.isQueued = true;
@@ -162,14 +169,9 @@ export class StatusManager {
 
   *#sync(client: ApiClient, uid: string, entry: Entry, apiUid: string): Task<void> {
     if (entry.version === entry.sentVersion && !entry.isFinished) return;
-    let pod: Pod;
-    try {
-      pod = yield* client.get<Pod>(refs.pods, entry.namespace, entry.name);
-    } catch (error) {
-      if (!isNotFound(error)) throw error;
-      // The pod is deleted. The pod worker learns that from the watch.
-      return;
-    }
+    let pod = yield* ignoring(isNotFound, client.get<Pod>(refs.pods, entry.namespace, entry.name));
+    // The pod worker learns of a deleted pod from the watch.
+    if (pod === undefined) return;
     if (pod.metadata.uid !== apiUid) {
       this.#entries.delete(uid);
       return;
@@ -179,14 +181,8 @@ export class StatusManager {
     const wanted = mergeStatus(pod.status, entry.status);
     const patch = diffStatus(pod.status, wanted);
     if (patch !== undefined && version !== entry.sentVersion) {
-      pod = yield* client.patch<Pod>(
-        refs.pods,
-        entry.namespace,
-        entry.name,
-        strategicPatch,
-        { metadata: { uid: apiUid }, status: patch },
-        { subresource: 'status' },
-      );
+      const body = { metadata: { uid: apiUid }, status: patch };
+      pod = yield* client.patch<Pod>(refs.pods, entry.namespace, entry.name, strategicPatch, body, { subresource: 'status' });
     }
     entry.sentVersion = version;
     if (!entry.isFinished || pod.metadata.deletionTimestamp === undefined || entry.version !== version) return;
@@ -200,7 +196,7 @@ export class StatusManager {
   }
 }
 
-/** Ours over the server's; conditions of others are kept as the server has them now. */
+/** Our status, plus the conditions that others own. An unchanged condition keeps its transition time. */
 function mergeStatus(server: PodStatus | undefined, ours: PodStatus): PodStatus {
   const isEvicted = ours.conditions?.some(({ reason }) => reason === 'TerminationByKubelet') === true;
   const isOurs = (type: string): boolean => ownConditions.has(type) || (isEvicted && type === 'DisruptionTarget');
@@ -208,6 +204,7 @@ function mergeStatus(server: PodStatus | undefined, ours: PodStatus): PodStatus 
   const others = (server?.conditions ?? []).filter(({ type }) => !isOurs(type));
   const conditions = own.map((condition) => {
     const before = server?.conditions?.find((each) => each.type === condition.type);
+    // Avoid a copy if the time is the same anyway.
     if (before?.lastTransitionTime === condition.lastTransitionTime) return condition;
     return before?.lastTransitionTime !== undefined && before.status === condition.status
       ? { ...condition, lastTransitionTime: before.lastTransitionTime }

@@ -5,7 +5,7 @@ import { type ContainerStatus, logText, type LogRecord } from '../../wire/cri.ts
 import type { PodRuntime } from './pod-runtime.ts';
 import { terminationLog } from './volumes.ts';
 
-/** The tail that FallbackToLogsOnError shows: at most so many lines, and of them so many characters. */
+/** The limits on the log tail that FallbackToLogsOnError shows. */
 const fallbackLines = 80;
 const fallbackCharacters = 2048;
 
@@ -42,7 +42,7 @@ export class TerminationMessages {
     this.#byId.delete(containerId);
   }
 
-  /** The pod's runtime with these messages; the runtime's own message comes first. */
+  /** A copy of the pod's runtime state with these messages. A message from the runtime itself takes precedence. */
   addTo(runtime: PodRuntime): PodRuntime {
     if (this.#byId.size === 0) return runtime;
     return {

@@ -141,12 +141,12 @@ class Server {
     const document =
       user.name === 'system:anonymous' ? undefined : (discovery(request.path) ?? this.openApi.answer(request, this.host.clock.wallMs()));
     if (document !== undefined) return document;
-    const asked = readPath(request.path);
-    if (asked === undefined) return failure(404, 'NotFound', 'the server could not find the requested resource');
-    const verb = request.method === 'GET' && asked.name === '' ? 'list' : request.method.toLowerCase();
-    const refusal = yield* access.refusal(user, { ...asked, group: 'metrics.k8s.io', version: 'v1beta1', verb });
+    const target = readPath(request.path);
+    if (target === undefined) return failure(404, 'NotFound', 'the server could not find the requested resource');
+    const verb = request.method === 'GET' && target.name === '' ? 'list' : request.method.toLowerCase();
+    const refusal = yield* access.refusal(user, { ...target, group: 'metrics.k8s.io', version: 'v1beta1', verb });
     if (refusal !== undefined) {
-      const { resource, name } = asked;
+      const { resource, name } = target;
       return failure(403, 'Forbidden', `${resource}.metrics.k8s.io ${name === '' ? '' : `"${name}" `}is forbidden: ${refusal}`, {
         ...(name === '' ? {} : { name }),
         group: 'metrics.k8s.io',
@@ -155,19 +155,18 @@ class Server {
     }
     if (request.method !== 'GET')
       return failure(405, 'MethodNotAllowed', 'the server does not allow this method on the requested resource');
-    return answer(request, asked, listed, this.store, this.host.clock.wallMs());
+    return answer(request, target, listed, this.store, this.host.clock.wallMs());
   }
 
   /** Live while it scrapes on time; ready once it has metrics. */
   private health(path: string): HttpResponse | undefined {
-    const which = /^\/(healthz|livez|readyz)(?:\/|$)/.exec(path)?.[1];
-    if (which === undefined) return undefined;
+    const endpoint = /^\/(healthz|livez|readyz)(?:\/|$)/.exec(path)?.[1];
+    if (endpoint === undefined) return undefined;
     const headers = { 'content-type': 'text/plain; charset=utf-8' };
     const isTimely = this.host.clock.nowMs() - this.lastRoundMs <= this.flags.resolutionMs * 1.5;
-    const [check, hasPassed] = which === 'readyz' ? ['metric-storage-ready', this.store.isReady] : ['metric-collection-timely', isTimely];
-    const problem = hasPassed ? undefined : check;
-    return problem === undefined
-      ? { status: 200, headers, body: 'ok' }
-      : { status: 500, headers, body: `[+]ping ok\n[-]${problem} failed: reason withheld\n${which} check failed\n` };
+    const [check, hasPassed] =
+      endpoint === 'readyz' ? ['metric-storage-ready', this.store.isReady] : ['metric-collection-timely', isTimely];
+    if (hasPassed) return { status: 200, headers, body: 'ok' };
+    return { status: 500, headers, body: `[+]ping ok\n[-]${check} failed: reason withheld\n${endpoint} check failed\n` };
   }
 }

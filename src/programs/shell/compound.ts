@@ -27,42 +27,54 @@ export function* runCompound(shell: Shell, command: Exclude<Command, { type: 'si
       for (const branch of command.branches)
         if (yield* shell.condition(branch.condition, streams)) return yield* shell.runList(branch.body, streams);
       return command.otherwise === undefined ? 0 : yield* shell.runList(command.otherwise, streams);
-    case 'for': {
-      const values = command.words === undefined ? [...shell.args] : yield* shell.expansion.words(command.words, streams);
-      let code = 0;
-      for (const value of values) {
-        if (shell.interrupted) return 130;
-        shell.setVariable(command.name, value);
-        const step = yield* loopBody(shell, command.body, streams);
-        code = shell.lastCode;
-        if (step === 'break') break;
-      }
-      return code;
-    }
-    case 'while': {
-      let code = 0;
-      for (;;) {
-        if (shell.interrupted) return 130;
-        if ((yield* shell.condition(command.condition, streams)) === command.until) break;
-        const before = shell.host.clock.nowMs();
-        const step = yield* loopBody(shell, command.body, streams);
-        code = shell.lastCode;
-        if (step === 'break') break;
-        // A loop that never waits would hold the whole world: a millisecond passes at each turn.
-        if (shell.host.clock.nowMs() === before) yield* shell.host.clock.sleep(1);
-      }
-      return code;
-    }
-    case 'case': {
-      const subject = yield* shell.expansion.text(command.word, streams);
-      for (const branch of command.branches) {
-        for (const pattern of branch.patterns) {
-          if (matchPattern(yield* shell.expansion.text(pattern, streams), subject)) return yield* shell.runList(branch.body, streams);
-        }
-      }
-      return 0;
+    case 'for':
+      return yield* runFor(shell, command, streams);
+    case 'while':
+      return yield* runWhile(shell, command, streams);
+    case 'case':
+      return yield* runCase(shell, command, streams);
+  }
+}
+
+/** 128 + SIGINT. */
+const interruptedCode = 130;
+
+function* runFor(shell: Shell, command: Extract<Command, { type: 'for' }>, streams: Streams): Task<ExitCode> {
+  const values = command.words === undefined ? [...shell.args] : yield* shell.expansion.words(command.words, streams);
+  let code = 0;
+  for (const value of values) {
+    if (shell.interrupted) return interruptedCode;
+    shell.setVariable(command.name, value);
+    const step = yield* loopBody(shell, command.body, streams);
+    code = shell.lastCode;
+    if (step === 'break') break;
+  }
+  return code;
+}
+
+function* runWhile(shell: Shell, command: Extract<Command, { type: 'while' }>, streams: Streams): Task<ExitCode> {
+  let code = 0;
+  for (;;) {
+    if (shell.interrupted) return interruptedCode;
+    if ((yield* shell.condition(command.condition, streams)) === command.until) break;
+    const before = shell.host.clock.nowMs();
+    const step = yield* loopBody(shell, command.body, streams);
+    code = shell.lastCode;
+    if (step === 'break') break;
+    // A loop that never waits would block the simulation, so each turn takes a millisecond.
+    if (shell.host.clock.nowMs() === before) yield* shell.host.clock.sleep(1);
+  }
+  return code;
+}
+
+function* runCase(shell: Shell, command: Extract<Command, { type: 'case' }>, streams: Streams): Task<ExitCode> {
+  const subject = yield* shell.expansion.text(command.word, streams);
+  for (const branch of command.branches) {
+    for (const pattern of branch.patterns) {
+      if (matchPattern(yield* shell.expansion.text(pattern, streams), subject)) return yield* shell.runList(branch.body, streams);
     }
   }
+  return 0;
 }
 
 function* loopBody(shell: Shell, body: List, streams: Streams): Task<'break' | 'next'> {

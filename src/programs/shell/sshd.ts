@@ -56,7 +56,7 @@ function* serve({ os, disk, hostname, tasks }: PrivilegedHost, connection: Conne
 export function* copyFile(disk: Disk, { path, name, value }: CopyRequest): Task<CopyReply> {
   if (value === undefined) {
     const found = disk.mayRead(path) ? disk.read(path) : undefined;
-    // A log file is an array that goes on growing.
+    // Copy a log file, because its array keeps growing.
     return found === undefined
       ? { problem: `${path}: ${whyUnreadable(disk, path)}` }
       : { value: Array.isArray(found) ? [...found] : found };
@@ -81,7 +81,7 @@ function* receive(connection: Connection, input: Mailbox<string>): Task<void> {
   }
 }
 
-/** Lines that a command does not read stay with the shell that ssh was typed into. */
+/** Requests input only when the remote command reads. Unread lines stay with the local shell. */
 function onDemandInput(input: Mailbox<string>, ask: () => void): Mailbox<string> {
   return {
     get size() {

@@ -57,7 +57,7 @@ export class MvccStore {
   revision = 1;
   /** Revisions below this are gone. 0: never compacted. */
   compacted = 0;
-  /** By revision, ascending, nothing at or below `compacted`. */
+  /** In ascending order, from revision `compacted` on. */
   private history: Revision[] = [];
   private pending: Change[] = [];
   /** The revision of the last snapshot. It shares the records that have not changed since. */
@@ -73,33 +73,33 @@ export class MvccStore {
     const at = request.revision ?? 0;
     if (at > this.revision) throw new EtcdError(errors.futureRevision);
     if (at > 0 && at < this.compacted) throw new EtcdError(errors.compacted);
-    const revision = at > 0 ? at : this.writeRevision;
+    const revision = at > 0 ? at : this.visibleRevision;
     const filters = hasFilters(request);
     const order = request.sortOrder ?? 'NONE';
     const target = request.sortTarget ?? 'KEY';
     const limit = request.limit ?? 0;
     const sorted = order !== 'NONE' || target !== 'KEY';
-    const fetch = limit > 0 && !sorted && !filters ? limit + 1 : Infinity;
+    const fetchLimit = limit > 0 && !sorted && !filters ? limit + 1 : Infinity;
     const found: KeyValue[] = [];
     let count = 0;
     const take = (record: KeyRecord): void => {
       const kv = versionAt(record, revision);
       if (kv === undefined) return;
       count++;
-      if (request.countOnly !== true && found.length < fetch) found.push(kv);
+      if (request.countOnly !== true && found.length < fetchLimit) found.push(kv);
     };
     const { single, end } = rangeBounds(request.rangeEnd);
     if (single) {
       const record = this.tree.get(request.key);
       if (record !== undefined) take(record);
     } else this.tree.walk(request.key, end, take);
-    if (request.countOnly === true) return { kvs: [], count, more: false, revision: this.writeRevision };
+    if (request.countOnly === true) return { kvs: [], count, more: false, revision: this.visibleRevision };
     let kvs = filters ? found.filter((kv) => passes(kv, request)) : found;
     if (sorted) kvs = sortBy(kvs, target, order === 'DESCEND');
     const more = limit > 0 && kvs.length > limit;
     if (more) kvs = kvs.slice(0, limit);
     if (request.keysOnly === true) kvs = kvs.map((kv) => ({ ...kv, value: undefined }));
-    return { kvs, count, more, revision: this.writeRevision };
+    return { kvs, count, more, revision: this.visibleRevision };
   }
 
   /** The present version of one key. */
@@ -137,6 +137,7 @@ export class MvccStore {
     return low === this.history.length ? none : this.history.slice(low);
   }
 
+  /** Includes deleted keys until they are compacted. */
   get keyCount(): number {
     return this.tree.size;
   }
@@ -144,7 +145,7 @@ export class MvccStore {
   // ---------------------------------------------------------------- writing
 
   /** The revision that reads see. Inside a transaction it includes the pending writes. */
-  private get writeRevision(): number {
+  get visibleRevision(): number {
     return this.pending.length > 0 ? this.revision + 1 : this.revision;
   }
 
@@ -152,7 +153,7 @@ export class MvccStore {
     const revision = this.revision + 1;
     const prev = this.get(key);
     const kv: KeyValue = {
-      // All versions share one text.
+      // All versions share one key string, which saves memory.
       key: prev?.key ?? key,
       value,
       createRevision: prev?.createRevision ?? revision,
@@ -185,6 +186,7 @@ export class MvccStore {
     return done;
   }
 
+  /** Copies on write: a list of versions that ends at or before `sharedRevision` may be shared with a snapshot. */
   private addVersion(kv: KeyValue): void {
     const { key } = kv;
     const versions = this.tree.get(key)?.versions;
@@ -200,10 +202,6 @@ export class MvccStore {
     this.fileBytes = this.inUseBytes;
   }
 
-  get hasPending(): boolean {
-    return this.pending.length > 0;
-  }
-
   // ---------------------------------------------------------------- compaction
 
   checkCompact(revision: number): void {
@@ -211,7 +209,7 @@ export class MvccStore {
     if (revision > this.revision) throw new EtcdError(errors.futureRevision);
   }
 
-  /** Forgets every version that is not the newest at `revision`, and the history up to there. */
+  /** Drops the history before `revision`, and the versions that were already replaced at `revision`. */
   compact(revision: number): void {
     this.checkCompact(revision);
     this.compacted = revision;
@@ -244,7 +242,7 @@ export class MvccStore {
   // ---------------------------------------------------------------- the whole store
 
   snapshot(): StoreSnapshot {
-    this.sharedRevision = this.writeRevision;
+    this.sharedRevision = this.visibleRevision;
     return { revision: this.revision, compacted: this.compacted, records: this.tree.all(), history: this.history.slice() };
   }
 
@@ -262,7 +260,7 @@ export class MvccStore {
     this.pending = [];
   }
 
-  /** A digest of keys and revisions at `revision`: equal stores have equal hashes. */
+  /** A digest of the keys, values and revisions at `revision`: equal stores have equal hashes. */
   hash(revision = this.revision): number {
     let hash = 0x811c9dc5;
     const mix = (value: number): void => {

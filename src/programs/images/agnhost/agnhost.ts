@@ -1,5 +1,5 @@
-// The test image of Kubernetes itself (test/images/agnhost): one binary whose first argument says what it is, as far as the conformance
-// suite needs it. Flags, answers and output match the real one.
+// Kubernetes' test image (test/images/agnhost): one binary with many subcommands. Those that the conformance suite needs are here, with
+// the real flags and output.
 import type { Host, Program } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { NetworkError } from '../../../kernel/network/network-error.ts';
@@ -56,7 +56,7 @@ function agnhostNamed(name: string): Program {
 }
 
 export const agnhost = agnhostNamed('agnhost');
-/** The same binary under another name, to tell a command from the image's own. */
+/** The same binary under another name. Tests use it to check that a pod's command overrides the image's. */
 export const agnhost2 = agnhostNamed('agnhost-2');
 
 function* print(host: Host, text: string): Task<number> {
@@ -91,7 +91,7 @@ function* connect(host: Host, flags: Flags): Task<number> {
   }
 }
 
-/** Lines as klog and an API server would write them, evenly over the given time. */
+/** Writes random request log lines, spread evenly over --run-duration. */
 function* generateLogs(host: Host, flags: Flags): Task<number> {
   const total = flags.number('log-lines-total', flags.number('t', 0));
   const durationMs = parseGoDuration(flags.text('run-duration', flags.text('d', ''))) ?? 0;

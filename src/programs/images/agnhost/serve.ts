@@ -7,6 +7,7 @@ import type { HttpRequest, HttpResponse } from '../../../wire/http.ts';
 import { HttpClient } from '../../../wire/http-client.ts';
 import { type Peer, serveHttp } from '../../../wire/http-server.ts';
 import { loadKeyPair } from '../../../wire/tls-handshake.ts';
+import { queryDecode } from '../../../wire/url-text.ts';
 
 export interface ServedPort {
   readonly port: number;
@@ -129,16 +130,8 @@ export function parseQuery(search: string): readonly (readonly [string, string])
     .filter((part) => part !== '')
     .map((part) => {
       const equals = part.indexOf('=');
-      return [decode(equals < 0 ? part : part.slice(0, equals)), equals < 0 ? '' : decode(part.slice(equals + 1))] as const;
+      return [queryDecode(equals < 0 ? part : part.slice(0, equals)), equals < 0 ? '' : queryDecode(part.slice(equals + 1))] as const;
     });
-}
-
-function decode(part: string): string {
-  try {
-    return decodeURIComponent(part.replace(/\+/g, ' '));
-  } catch {
-    return part;
-  }
 }
 
 /** Sends a datagram and returns the answer; undefined when none comes within 5 s. Throws NetworkError. */

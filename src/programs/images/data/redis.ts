@@ -1,5 +1,5 @@
 // redis-server and redis-cli. Keys live in memory and in /data/dump.rdb; a replica follows its master and takes no writes.
-import { civilTime, formatMicroTime } from '../../../api/meta/time.ts';
+import { civilTime, formatMicroTime, months } from '../../../api/meta/time.ts';
 import type { Host, Program } from '../../../kernel/host.ts';
 import { NetworkError } from '../../../kernel/network/network-error.ts';
 import type { Task } from '../../../kernel/task.ts';
@@ -206,12 +206,10 @@ function encodeResp(reply: Reply): string {
   return 'error' in reply ? `-${reply.error}\r\n` : `*${reply.length}\r\n${reply.map(encodeResp).join('')}`;
 }
 
-const monthNames = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
-
 /** `22 Dec 2026 14:00:00.123` */
 function logTime(wallMs: number): string {
   const { day, month, year } = civilTime(wallMs);
-  return `${`${day}`.padStart(2, '0')} ${monthNames[month - 1] ?? ''} ${year} ${formatMicroTime(wallMs).slice(11, 23)}`;
+  return `${`${day}`.padStart(2, '0')} ${months[month - 1] ?? ''} ${year} ${formatMicroTime(wallMs).slice(11, 23)}`;
 }
 
 const redisServerNamed = (name: string): Program => ({

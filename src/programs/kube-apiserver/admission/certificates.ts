@@ -1,5 +1,5 @@
 // Admission plugins for certificate signing requests: CertificateApproval, CertificateSigning, CertificateSubjectRestriction.
-import { requestFacts } from '../../../api/certificates/request-facts.ts';
+import { parseSigningRequest } from '../../../api/certificates/request-facts.ts';
 import { mastersGroup, type User } from '../stages/user.ts';
 import type { Authorizer } from '../stages/authorize.ts';
 import { forbidden } from '../status.ts';
@@ -58,7 +58,7 @@ export const certificateSubjectRestriction: AdmissionPlugin = {
   handles: handles('CREATE', ''),
   validate(request) {
     if (signerOf(request.object) !== clientSigner) return;
-    const facts = requestFacts(String(specOf(request.object)['request'] ?? ''));
+    const facts = parseSigningRequest(String(specOf(request.object)['request'] ?? ''));
     if (typeof facts !== 'string' && facts.organizations.includes(mastersGroup))
       throw forbidden(
         request,

@@ -1,7 +1,8 @@
-// PodSecurity: the standards that the labels of a namespace ask for. Enforced on pods; templates and namespaces that tighten are warned
-// about.
+// PodSecurity: applies the standards that a namespace's labels select. It rejects violating pods. For workloads with a violating
+// template, and for a namespace whose level is raised, it only warns.
 import type { FieldError } from '../../../api/contract.ts';
 import { sameJson } from '../../../api/meta/equality.ts';
+import type { ObjectMeta } from '../../../api/meta/object.ts';
 import { formatFieldError } from '../kind-registry.ts';
 import { forbidden, invalid } from '../status.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
@@ -14,9 +15,9 @@ import {
   isMirrorPod,
   specOf,
 } from './plugin.ts';
-import { type Level, type LevelVersion, levelText, type Violation, violations } from './pod-standards.ts';
+import { type Level, type LevelVersion, levelText, violations } from './pod-standards.ts';
 
-const templates = new Set([
+const resourcesWithTemplates = new Set([
   'deployments.apps',
   'replicasets.apps',
   'statefulsets.apps',
@@ -35,7 +36,9 @@ export const podSecurity: AdmissionPlugin = {
   name: 'PodSecurity',
   handles: (request) =>
     (request.operation === 'CREATE' || request.operation === 'UPDATE') &&
-    (isPod(request) || isNamespace(request) || (request.subresource === '' && templates.has(`${request.resource}.${request.group}`))),
+    (isPod(request) ||
+      isNamespace(request) ||
+      (request.subresource === '' && resourcesWithTemplates.has(`${request.resource}.${request.group}`))),
   validate(request, context) {
     if (isNamespace(request)) checkNamespace(request, context);
     else if (request.resource === 'pods') checkPod(request, context);
@@ -84,8 +87,15 @@ function policyOf(labels: Readonly<Record<string, string>> | undefined): Policy 
   };
 }
 
-const same = (a: LevelVersion, b: LevelVersion): boolean => a.level === b.level && a.minor === b.minor;
-const details = (found: readonly Violation[]): string => found.map(({ reason, detail }) => `${reason} (${detail})`).join(', ');
+const isSameStandard = (a: LevelVersion, b: LevelVersion): boolean => a.level === b.level && a.minor === b.minor;
+
+/** `PodSecurity "restricted:latest": reason (detail), ...`; undefined if the pod or template meets the standard. */
+function describeViolations(standard: LevelVersion, pod: Fields): string | undefined {
+  const found = violations(standard, (pod['metadata'] as ObjectMeta | undefined)?.annotations, fieldsOf(pod['spec']));
+  if (found.length === 0) return undefined;
+  const details = found.map(({ reason, detail }) => `${reason} (${detail})`).join(', ');
+  return `PodSecurity ${JSON.stringify(levelText(standard))}: ${details}`;
+}
 
 // ---------------------------------------------------------------- pods and templates
 
@@ -93,12 +103,11 @@ function checkPod(request: AdmissionRequest, context: AdmissionContext): void {
   const policy = policyFor(request, context);
   const pod = request.object as StoredObject;
   if (isMirrorPod(pod) || (request.operation === 'UPDATE' && request.old !== undefined && !changesContainers(pod, request.old))) return;
-  const found = violations(policy.enforce, pod.metadata.annotations, specOf(pod));
+  const violation = describeViolations(policy.enforce, pod);
   context.annotate(`${prefix}enforce-policy`, levelText(policy.enforce));
-  audit(policy, pod.metadata.annotations, specOf(pod), context);
-  if (found.length > 0)
-    throw forbidden(request, pod.metadata.name, `violates PodSecurity ${JSON.stringify(levelText(policy.enforce))}: ${details(found)}`);
-  warn(policy, pod.metadata.annotations, specOf(pod), context);
+  audit(policy, pod, context);
+  if (violation !== undefined) throw forbidden(request, pod.metadata.name, `violates ${violation}`);
+  warn(policy, pod, context);
 }
 
 function checkTemplate(request: AdmissionRequest, context: AdmissionContext): void {
@@ -106,33 +115,21 @@ function checkTemplate(request: AdmissionRequest, context: AdmissionContext): vo
   if (policy.warn.level === 'privileged' && policy.audit.level === 'privileged') return;
   const template = templateOf(request);
   if (template['spec'] === undefined) return;
-  const annotations = fieldsOf(template['metadata'])['annotations'] as Readonly<Record<string, string>> | undefined;
-  audit(policy, annotations, fieldsOf(template['spec']), context);
-  warn(policy, annotations, fieldsOf(template['spec']), context);
+  audit(policy, template, context);
+  warn(policy, template, context);
 }
 
 const policyFor = (request: AdmissionRequest, { watchCaches }: AdmissionContext): Policy =>
   policyOf(watchCaches.get('namespaces', '', request.namespace)?.metadata.labels);
 
-function audit(
-  { audit: policy }: Policy,
-  annotations: Readonly<Record<string, string>> | undefined,
-  spec: Fields,
-  context: AdmissionContext,
-): void {
-  const found = violations(policy, annotations, spec);
-  if (found.length > 0)
-    context.annotate(`${prefix}audit-violations`, `would violate PodSecurity ${JSON.stringify(levelText(policy))}: ${details(found)}`);
+function audit(policy: Policy, pod: Fields, context: AdmissionContext): void {
+  const violation = describeViolations(policy.audit, pod);
+  if (violation !== undefined) context.annotate(`${prefix}audit-violations`, `would violate ${violation}`);
 }
 
-function warn(
-  { warn: policy }: Policy,
-  annotations: Readonly<Record<string, string>> | undefined,
-  spec: Fields,
-  context: AdmissionContext,
-): void {
-  const found = violations(policy, annotations, spec);
-  if (found.length > 0) context.warn(`would violate PodSecurity ${JSON.stringify(levelText(policy))}: ${details(found)}`);
+function warn(policy: Policy, pod: Fields, context: AdmissionContext): void {
+  const violation = describeViolations(policy.warn, pod);
+  if (violation !== undefined) context.warn(`would violate ${violation}`);
 }
 
 function templateOf({ object, resource }: AdmissionRequest): Fields {
@@ -153,15 +150,15 @@ function changesContainers(next: StoredObject, old: StoredObject): boolean {
 
 const maxPods = 3000;
 
-function checkNamespace(request: AdmissionRequest, { watchCaches, warn: say }: AdmissionContext): void {
+function checkNamespace(request: AdmissionRequest, { watchCaches, warn: addWarning }: AdmissionContext): void {
   const { object, old } = request;
   const policy = policyOf(object?.metadata.labels);
   const before = request.operation === 'CREATE' ? undefined : policyOf(old?.metadata.labels);
   if (policy.errors.length > 0 && !sameJson(policy.errors, before?.errors))
     throw invalid('', 'Namespace', object?.metadata.name ?? '', policy.errors, formatFieldError);
-  if (before === undefined || same(policy.enforce, before.enforce) || policy.enforce.level === 'privileged') return;
+  if (before === undefined || isSameStandard(policy.enforce, before.enforce) || policy.enforce.level === 'privileged') return;
   if (policy.enforce.minor === before.enforce.minor && levels.indexOf(policy.enforce.level) <= levels.indexOf(before.enforce.level)) return;
-  for (const text of podWarnings(request.name, policy.enforce, watchCaches.cache('pods').list(request.name))) say(text);
+  for (const text of podWarnings(request.name, policy.enforce, watchCaches.cache('pods').list(request.name))) addWarning(text);
 }
 
 /** Tightening a namespace leaves existing pods running, but warns about those that violate the new level. */
@@ -182,7 +179,7 @@ function podWarnings(namespace: string, enforce: LevelVersion, pods: readonly St
   const level = JSON.stringify(levelText(enforce));
   const warnings: string[] = [];
   if (pods.length > maxPods)
-    warnings.push('new PodSecurity enforce level only checked against ' + `the first ${maxPods} of ${pods.length} existing pods`);
+    warnings.push(`new PodSecurity enforce level only checked against the first ${maxPods} of ${pods.length} existing pods`);
   if (lines.length > 0)
     warnings.push(`existing pods in namespace ${JSON.stringify(namespace)} violate the new PodSecurity enforce level ${level}`);
   return [...warnings, ...lines];

@@ -1,5 +1,6 @@
 // Impersonation by the Impersonate-* headers. The user, each group, the uid and each extra value need their own permission.
 import type { HttpRequest } from '../../../wire/http.ts';
+import { percentDecode } from '../../../wire/url-text.ts';
 import { internalError } from '../status.ts';
 import type { Attributes } from '../rbac/rbac-authorizer.ts';
 import { forbiddenFor, type Authorizer } from './authorize.ts';
@@ -27,7 +28,7 @@ function readImpersonation({ headers }: HttpRequest): Wanted | undefined {
   for (const name in headers) {
     if (!name.startsWith('impersonate-')) continue;
     found = true;
-    if (name.startsWith(extraPrefix)) extra[unescapeKey(name.slice(extraPrefix.length))] = listOf(headers[name]);
+    if (name.startsWith(extraPrefix)) extra[percentDecode(name.slice(extraPrefix.length))] = listOf(headers[name]);
   }
   return found
     ? {
@@ -37,14 +38,6 @@ function readImpersonation({ headers }: HttpRequest): Wanted | undefined {
         extra,
       }
     : undefined;
-}
-
-function unescapeKey(key: string): string {
-  try {
-    return decodeURIComponent(key);
-  } catch {
-    return key;
-  }
 }
 
 /** The user to act as, or undefined without impersonation. Throws if it is not allowed. */

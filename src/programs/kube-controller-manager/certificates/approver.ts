@@ -1,5 +1,5 @@
 // Approves kubelet client certificate requests from authorized requesters: a bootstrap token for a node, or a node for itself.
-import { requestFacts } from '../../../api/certificates/request-facts.ts';
+import { parseSigningRequest } from '../../../api/certificates/request-facts.ts';
 import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
@@ -24,7 +24,7 @@ export function startCertificateApprover(context: ControllerContext): void {
       request.spec.signerName !== kubeletClientSigner
     )
       return;
-    const facts = requestFacts(request.spec.request);
+    const facts = parseSigningRequest(request.spec.request);
     if (typeof facts === 'string' || kubeletClientProblem(facts, request.spec.usages ?? []) !== undefined) return;
     const own = request.spec.username === facts.commonName;
     const subresource = own ? 'selfnodeclient' : 'nodeclient';

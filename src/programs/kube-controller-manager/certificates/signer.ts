@@ -1,6 +1,6 @@
 // Approved requests to the signers of kubernetes.io get their certificate from the cluster's authority, or the reason why they get none.
 import { encodeBase64 } from '../../../api/meta/base64.ts';
-import { requestFacts, type RequestFacts } from '../../../api/certificates/request-facts.ts';
+import { parseSigningRequest, type RequestFacts } from '../../../api/certificates/request-facts.ts';
 import { refs } from '../../../client/resources.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { encodeCertificate, issueCertificate, loadKeyPair } from '../../../wire/tls-handshake.ts';
@@ -33,7 +33,7 @@ export function startCertificateSigner(context: ControllerContext): void {
       (request.status?.certificate ?? '') !== ''
     )
       return;
-    const facts = requestFacts(request.spec.request);
+    const facts = parseSigningRequest(request.spec.request);
     if (typeof facts === 'string') return;
     const problem = signerProblem(request, facts);
     if (problem === false) return;

@@ -116,27 +116,24 @@ export function decidePods(
     const { name } = node.metadata;
     const here = byNode.get(name) ?? [];
     const { shouldRun, shouldContinue } = decidePlacement(template, node);
-    if (shouldRun && here.length === 0) create.push(name);
-    else if (shouldContinue) {
-      const running: Pod[] = [];
-      for (const pod of here) {
-        if (isTerminating(pod)) continue;
-        if (pod.status?.phase === 'Failed') failed.push(pod);
-        else if (pod.status?.phase === 'Succeeded') remove.push(pod);
-        else running.push(pod);
-      }
-      if (running.length <= 1) {
-        // With surge, a terminating pod does not block its successor.
-        if (surge && running.length === 0 && shouldRun && here.length > 0 && here.every(isTerminating)) create.push(name);
-        continue;
-      }
-      if (surge && running.length === 2 && isUpdated(running[0] as Pod) !== isUpdated(running[1] as Pod)) continue;
-      running.sort((left, right) => ascending(left.metadata.creationTimestamp ?? '', right.metadata.creationTimestamp ?? ''));
-      remove.push(...running.slice(1));
-    } else for (const pod of here) if (!isTerminating(pod)) remove.push(pod);
+    const live = here.filter((pod) => !isTerminating(pod));
+    // With surge, a terminating pod does not block its successor.
+    if (shouldRun && (surge ? live : here).length === 0) create.push(name);
+    if (!shouldContinue) {
+      remove.push(...live);
+      continue;
+    }
+    failed.push(...live.filter(({ status }) => status?.phase === 'Failed'));
+    remove.push(...live.filter(({ status }) => status?.phase === 'Succeeded'));
+    const running = live.filter((pod) => !isTerminal(pod));
+    const isSurging = surge && running.length === 2 && running.filter(isUpdated).length === 1;
+    if (isSurging) continue;
+    // Keep only the oldest pod.
+    running.sort((left, right) => ascending(left.metadata.creationTimestamp ?? '', right.metadata.creationTimestamp ?? ''));
+    remove.push(...running.slice(1));
   }
   const names = new Set(nodes.map(({ metadata }) => metadata.name));
-  // A pod that no scheduler could place because its node went.
+  // Remove unscheduled pods whose node no longer exists.
   for (const [name, pods] of byNode)
     if (!names.has(name)) for (const pod of pods) if ((pod.spec.nodeName ?? '') === '' && !isTerminating(pod)) remove.push(pod);
   return { create, remove, failed };

@@ -14,7 +14,7 @@ export type Difference =
   | { readonly kind: 'create'; readonly count: number }
   | { readonly kind: 'delete'; readonly pods: readonly Pod[] };
 
-/** `related` has all pods of the same owner. On a tie, the pod on the more crowded node is deleted. */
+/** `related` are the pods of all ReplicaSets of the same Deployment. Among equally ready pods, those on crowded nodes are deleted first. */
 export function decideReplicas(wanted: number, pods: readonly Pod[], related: readonly Pod[], wallMs: number): Difference {
   const active = pods.filter(isActive);
   const difference = active.length - wanted;
@@ -39,6 +39,7 @@ export interface StatusInput {
   readonly old: ReplicaSetStatus | undefined;
   /** The error of the last batch of creations or deletions. */
   readonly failure: { readonly reason: 'FailedCreate' | 'FailedDelete'; readonly message: string } | undefined;
+  /** The current time, in milliseconds since 1970 and as an API timestamp. */
   readonly wallMs: number;
   readonly now: string;
   /** ReplicationControllers do not have terminatingReplicas. */
@@ -91,6 +92,7 @@ export function sameStatus(old: ReplicaSetStatus | undefined, next: ReplicaSetSt
     (old.terminatingReplicas ?? 0) === (next.terminatingReplicas ?? 0) &&
     (old.observedGeneration ?? 0) === (next.observedGeneration ?? 0) &&
     (old.conditions ?? []).length === (next.conditions ?? []).length &&
+    // setCondition keeps an unchanged condition, so identity is enough.
     (old.conditions ?? []).every((condition, index) => condition === next.conditions?.[index])
   );
 }

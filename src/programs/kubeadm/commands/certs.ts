@@ -1,6 +1,6 @@
 // kubeadm certs check-expiration | renew NAME|all | certificate-key
 import { ascending } from '../../../api/meta/order.ts';
-import { civilTime } from '../../../api/meta/time.ts';
+import { civilTime, months } from '../../../api/meta/time.ts';
 import { readKubeconfig } from '../../../client/kubeconfig.ts';
 import type { ExitCode } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
@@ -55,7 +55,6 @@ function entries(context: Context): readonly Entry[] {
   return all.sort((a, b) => ascending(a.name, b.name));
 }
 
-const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 const twoDigits = (n: number): string => String(n).padStart(2, '0');
 
 function expires(ms: number): string {

@@ -24,7 +24,7 @@ import type { KubeadmEvent } from '../events.ts';
 import { packageVersion, parseVersion } from '../../images/releases.ts';
 import { controlPlaneTaint, startKubelet } from '../kubelet-service.ts';
 import { controlPlaneComponents, manifestFiles, manifestPath } from '../manifests.ts';
-import { fileAvailable, folderEmpty, portFree, preflight, runtimeRuns, twoCores, type Check } from '../preflight.ts';
+import { fileAvailable, dirAvailable, portFree, preflight, runtimeRuns, twoCores, type Check } from '../preflight.ts';
 import { createObjects, markControlPlane, waitForControlPlane } from '../set-up.ts';
 import { uploadCertificates } from '../shared-certificates.ts';
 import { createToken, joinCommand } from './token.ts';
@@ -38,7 +38,7 @@ export const controlPlaneChecks = [
   fileAvailable(manifestPath('etcd')),
   runtimeRuns,
   ...[2379, 2380].map(portFree),
-  folderEmpty('/var/lib/etcd'),
+  dirAvailable('/var/lib/etcd'),
 ];
 
 function planOf(context: Context): ClusterPlan {

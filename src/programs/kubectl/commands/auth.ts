@@ -1,5 +1,6 @@
 // kubectl auth can-i | whoami, and kubectl certificate.
-import { definedFields } from '../../../api/meta/defined-fields.ts';
+import type { ResourceAttributes } from '../../../api/generated/authorization-v1.ts';
+import { omitEmpty } from '../../../api/meta/defined-fields.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { formatTime } from '../../../api/meta/time.ts';
 import { allNamespacesFlag, fileFlags, outputFlags, type Command } from '../command.ts';
@@ -17,7 +18,7 @@ const knownVerbs = new Set(
   'get list watch create update patch delete deletecollection use bind impersonate * approve sign escalate attest'.split(' '),
 );
 
-const nonResourceVerbs = new Set(['get', 'put', 'post', 'head', 'options', 'delete', 'patch', '*']);
+export const nonResourceVerbs = new Set(['get', 'put', 'post', 'head', 'options', 'delete', 'patch', '*']);
 
 const canI: Command = {
   name: 'can-i',
@@ -33,70 +34,57 @@ const canI: Command = {
     flag.string('subresource', 'SubResource such as pod/log or deployment/scale'),
   ],
   *run(k, flags) {
-    if (flags.bool('list') && flags.args.length > 0) throw new CommandError('list option must be specified with no arguments');
-    if (flags.bool('list') && (flags.bool('quiet') || flags.bool('all-namespaces') || flags.string('subresource') !== ''))
-      throw new CommandError("list option can't be specified with neither quiet, all-namespaces nor subresource options");
     if (flags.bool('list')) return yield* listRules(k);
     if (flags.args.length !== 2)
       throw new CommandError(
         "you must specify two arguments: verb resource or verb resource/resourceName.\nSee 'kubectl auth can-i -h' for help and examples.",
       );
-    const [verb = '', what = ''] = flags.args;
-    if (!(what.startsWith('/') ? nonResourceVerbs : knownVerbs).has(verb)) k.warn(`verb '${verb}' is not a known verb\n\n`);
-    let attributes: Any;
-    if (what.startsWith('/') && flags.string('subresource') !== '')
-      throw new CommandError('--subresource can not be used with NonResourceURL');
-    if (what.startsWith('/')) attributes = { nonResourceAttributes: { path: what, verb } };
-    else {
-      const slash = what.indexOf('/');
-      const type = slash < 0 ? what : what.slice(0, slash);
-      const name = slash < 0 ? '' : what.slice(slash + 1);
-      let group = '';
-      let resource = type;
-      let namespaced = true;
-      if (type === '*') group = '*';
-      else {
-        try {
-          const mapping = yield* k.discovery.find(type);
-          group = mapping.group;
-          resource = mapping.resource;
-          namespaced = mapping.namespaced;
-        } catch (error) {
-          if (!(error instanceof NoResourceMatch)) throw error;
-          k.warn(`the server doesn't have a resource type '${type}'`);
-          const [first = '', ...rest] = type.split('.');
-          resource = first;
-          group = rest.join('.');
-        }
-        if (!namespaced && !flags.bool('all-namespaces'))
-          k.warn(`resource '${resource}' is not namespace scoped${group === '' ? '' : ` in group '${group}'`}\n\n`);
-      }
-      attributes = {
-        resourceAttributes: {
-          namespace: flags.bool('all-namespaces') ? '' : k.namespace,
-          verb,
-          group,
-          resource,
-          ...definedFields({ subresource: flags.string('subresource') || undefined, name: name || undefined }),
-        },
-      };
-    }
+    const [verb = '', target = ''] = flags.args;
+    const isUrl = target.startsWith('/');
+    if (!(isUrl ? nonResourceVerbs : knownVerbs).has(verb)) k.warn(`verb '${verb}' is not a known verb\n\n`);
+    if (isUrl && flags.string('subresource') !== '') throw new CommandError('--subresource can not be used with NonResourceURL');
+    const attributes = isUrl
+      ? { nonResourceAttributes: { path: target, verb } }
+      : { resourceAttributes: yield* resourceAttributesOf(k, verb, target) };
     if (flags.bool('no-headers')) throw new CommandError('--no-headers cannot be set without --list specified');
     const review: Any = yield* k.call('POST', '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews', {
       body: { apiVersion: 'authorization.k8s.io/v1', kind: 'SelfSubjectAccessReview', metadata: {}, spec: attributes },
     });
-    const status = review.status ?? {};
-    let text = status.allowed === true ? 'yes' : 'no';
-    if (status.allowed !== true) {
-      if ((status.reason ?? '') !== '') text += ` - ${status.reason}`;
-      if ((status.evaluationError ?? '') !== '') text += ` - ${status.evaluationError}`;
-    }
-    if (!flags.bool('quiet')) k.line(text);
-    if (status.allowed !== true) throw new SilentExit(1);
+    const { allowed, reason, evaluationError } = review.status ?? {};
+    if (!flags.bool('quiet')) k.line(allowed ? 'yes' : ['no', reason, evaluationError].filter(Boolean).join(' - '));
+    if (!allowed) throw new SilentExit(1);
   },
 };
 
+/** `target` is TYPE or TYPE/NAME. */
+function* resourceAttributesOf(k: Kubectl, verb: string, target: string): Task<ResourceAttributes> {
+  const [type = '', ...name] = target.split('/');
+  const { group, resource } = yield* resolveType(k, type);
+  const namespace = k.flags.bool('all-namespaces') ? '' : k.namespace;
+  return { namespace, verb, group, resource, ...omitEmpty({ subresource: k.flags.string('subresource'), name: name.join('/') }) };
+}
+
+/** An unknown type is only a warning, because RBAC rules may name any resource. */
+function* resolveType(k: Kubectl, type: string): Task<{ group: string; resource: string }> {
+  if (type === '*') return { group: '*', resource: '*' };
+  try {
+    const { group, resource, namespaced } = yield* k.discovery.find(type);
+    if (!namespaced && !k.flags.bool('all-namespaces'))
+      k.warn(`resource '${resource}' is not namespace scoped${group === '' ? '' : ` in group '${group}'`}\n\n`);
+    return { group, resource };
+  } catch (error) {
+    if (!(error instanceof NoResourceMatch)) throw error;
+    k.warn(`the server doesn't have a resource type '${type}'`);
+    const [resource = '', ...group] = type.split('.');
+    return { group: group.join('.'), resource };
+  }
+}
+
 function* listRules(k: Kubectl): Task<void> {
+  const { flags } = k;
+  if (flags.args.length > 0) throw new CommandError('list option must be specified with no arguments');
+  if (flags.bool('quiet') || flags.bool('all-namespaces') || flags.string('subresource') !== '')
+    throw new CommandError("list option can't be specified with neither quiet, all-namespaces nor subresource options");
   const review: Any = yield* k.call('POST', '/apis/authorization.k8s.io/v1/selfsubjectrulesreviews', {
     body: { apiVersion: 'authorization.k8s.io/v1', kind: 'SelfSubjectRulesReview', metadata: {}, spec: { namespace: k.namespace } },
   });
@@ -125,6 +113,7 @@ const whoami: Command = {
         metadata: review.metadata ?? {},
         status: { userInfo: { username, uid, groups, extra } },
       };
+      // The usual JSON printer sorts keys; this output keeps the order of the Go struct.
       k.out(k.flags.string('output') === 'json' ? `${goJsonIndent(whole, false)}\n` : printer(whole));
       return;
     }
@@ -146,7 +135,7 @@ export const authCommand: Command = {
   commands: [canI, reconcileCommand, whoami],
 };
 
-function decide(name: 'approve' | 'deny', done: string, short: string): Command {
+function approvalCommand(name: 'approve' | 'deny', pastTense: string, short: string): Command {
   return {
     name,
     use: `certificate ${name} (-f FILENAME | NAME) [options]`,
@@ -175,7 +164,7 @@ function decide(name: 'approve' | 'deny', done: string, short: string): Command 
             body: { ...info.object, status: { ...info.object.status, conditions: [...conditions, condition] } },
           });
         }
-        printer.print({ apiVersion: 'certificates.k8s.io/v1', kind: 'CertificateSigningRequest', ...answer }, done);
+        printer.print({ apiVersion: 'certificates.k8s.io/v1', kind: 'CertificateSigningRequest', ...answer }, pastTense);
       }
     },
   };
@@ -183,11 +172,11 @@ function decide(name: 'approve' | 'deny', done: string, short: string): Command 
 
 export const certificateCommand: Command = {
   name: 'certificate',
-  helps: true,
+  helpOnStdout: 'exit 0',
   use: 'certificate SUBCOMMAND [options]',
   short: 'Modify certificate resources',
   commands: [
-    decide('approve', 'approved', 'Approve a certificate signing request'),
-    decide('deny', 'denied', 'Deny a certificate signing request'),
+    approvalCommand('approve', 'approved', 'Approve a certificate signing request'),
+    approvalCommand('deny', 'denied', 'Deny a certificate signing request'),
   ],
 };

@@ -1,5 +1,6 @@
 // kubectl debug: an ephemeral container in a pod, a changed copy of a pod, or a pod in a node's namespaces.
 import { definedFields, omitEmpty } from '../../../api/meta/defined-fields.ts';
+import { safeAlphabet } from '../../../api/meta/names.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { ApiError } from '../../../client/api-error.ts';
 import { parseYaml } from '../../../api/yaml/parse-yaml.ts';
@@ -12,7 +13,6 @@ import { fetchTargets, patchObject, podMapping } from './act.ts';
 import { attachTo } from './exec.ts';
 import { watchUntil } from './wait.ts';
 
-const suffixLetters = 'bcdfghjklmnpqrstvwxz2456789';
 const profiles = ['legacy', 'general', 'baseline', 'netadmin', 'restricted', 'sysadmin'];
 
 export const debugCommand: Command = {
@@ -160,7 +160,7 @@ function chooseName(k: Kubectl, pod: Any): string {
     ['containers', 'initContainers', 'ephemeralContainers'].flatMap((list) => ((pod.spec[list] ?? []) as Any[]).map((each) => each.name)),
   );
   let name: string;
-  do name = `debugger-${k.host.random.letters(5, suffixLetters)}`;
+  do name = `debugger-${k.host.random.letters(5, safeAlphabet)}`;
   while (taken.has(name));
   if (!k.flags.bool('quiet')) k.line(`Defaulting debug container name to ${name}.`);
   return name;
@@ -275,7 +275,7 @@ function* debugCopy(k: Kubectl, pod: Any, args: readonly string[]): Task<void> {
 function* debugNode(k: Kubectl, node: Any, args: readonly string[]): Task<void> {
   const { flags } = k;
   const container = flags.string('container') || 'debugger';
-  const name = `node-debugger-${node.metadata.name}-${k.host.random.letters(5, suffixLetters)}`;
+  const name = `node-debugger-${node.metadata.name}-${k.host.random.letters(5, safeAlphabet)}`;
   const profile = flags.string('profile');
   const joins = profile !== 'baseline' && profile !== 'restricted';
   const mounts = joins && profile !== 'netadmin' ? { volumeMounts: [{ name: 'host-root', mountPath: '/host' }] } : {};

@@ -1,11 +1,11 @@
-// kubectl delete: deletes, says so, and waits until the objects are really gone.
+// kubectl delete: deletes objects and waits until they are gone.
 import { definedFields } from '../../../api/meta/defined-fields.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { allNamespacesFlag, dryRunFlag, fieldSelectorFlag, fileFlags, selectorFlag, type Command } from '../command.ts';
 import { itemsOf, listAll, resolveWanted } from '../builder.ts';
 import { type Mapping, kindName } from '../discovery.ts';
 import { addSource, CommandError, throwAll } from '../errors.ts';
-import { flag } from '../flags.ts';
+import { flag, type ParsedFlags } from '../flags.ts';
 import type { Any, Kubectl } from '../kubectl.ts';
 import { filesGiven, readFiles } from '../manifest-files.ts';
 import { dryRunOf, dryRunSuffix } from '../write-flags.ts';
@@ -18,6 +18,24 @@ export interface DeleteTarget {
   readonly name: string;
   /** The file it came from, for refusals. */
   readonly source?: string;
+}
+
+const cascadePolicies: Readonly<Record<string, string>> = {
+  background: 'Background',
+  orphan: 'Orphan',
+  foreground: 'Foreground',
+  true: 'Background',
+  false: 'Orphan',
+};
+
+/** Seconds, or -1 for the object's default. Only --force gives 0, which removes a pod without waiting for its node. */
+function gracePeriodOf(flags: ParsedFlags): number {
+  if (flags.bool('now') && flags.int('grace-period') !== -1)
+    throw new CommandError('--now and --grace-period cannot be specified together');
+  const seconds = flags.bool('now') ? 1 : flags.int('grace-period');
+  if (!flags.bool('force')) return seconds === 0 ? 1 : seconds;
+  if (seconds > 0) throw new CommandError('--force and --grace-period greater than 0 cannot be specified together');
+  return 0;
 }
 
 export const deleteCommand: Command = {
@@ -65,38 +83,29 @@ export const deleteCommand: Command = {
     const selecting = flags.bool('all') || flags.string('selector') !== '' || flags.string('field-selector') !== '';
     if (flags.bool('all') && (flags.string('selector') !== '' || flags.string('field-selector') !== ''))
       throw new CommandError("setting 'all' parameter but found a non empty selector. ");
-    if (flags.bool('now')) {
-      if (flags.int('grace-period') !== -1) throw new CommandError('--now and --grace-period cannot be specified together');
-    }
-    let grace = flags.bool('now') ? 1 : flags.int('grace-period');
-    const force = flags.bool('force');
-    if (force && grace < 0) grace = 0;
-    else if (grace === 0 && !force) grace = 1;
-    else if (force && grace > 0) throw new CommandError('--force and --grace-period greater than 0 cannot be specified together');
-    if (flags.bool('now') && force) throw new CommandError('--force and --grace-period greater than 0 cannot be specified together');
+    const grace = gracePeriodOf(flags);
     const cascade = flags.string('cascade');
-    const policies: Readonly<Record<string, string>> = {
-      background: 'Background',
-      orphan: 'Orphan',
-      foreground: 'Foreground',
-      true: 'Background',
-      false: 'Orphan',
-    };
-    if (policies[cascade] === undefined)
+    if (cascadePolicies[cascade] === undefined)
       throw new CommandError(`invalid cascade value (${cascade}). Must be "background", "foreground", or "orphan"`);
     const dryRun = dryRunOf(k);
     const ignoreNotFound = flags.changed('ignore-not-found') ? flags.bool('ignore-not-found') : selecting;
-    const { doomed: target, errors } = yield* collect(k, selecting);
-    if (force && grace === 0 && dryRun === 'none')
+    const { targets, errors } = yield* collect(k, selecting);
+    if (grace === 0 && dryRun === 'none')
       k.err(
         'Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. ' +
           'The resource may continue to run on the cluster indefinitely.',
       );
-    yield* deleteAll(k, target, errors, { grace, policy: policies[cascade], dryRun, ignoreNotFound, quietName: output === 'name' });
+    yield* deleteAll(k, targets, errors, {
+      grace,
+      policy: cascadePolicies[cascade],
+      dryRun,
+      ignoreNotFound,
+      printsNameOnly: output === 'name',
+    });
   },
 };
 
-function* collect(k: Kubectl, selecting: boolean): Task<{ doomed: DeleteTarget[]; errors: unknown[] }> {
+function* collect(k: Kubectl, selecting: boolean): Task<{ targets: DeleteTarget[]; errors: unknown[] }> {
   const { flags } = k;
   if (filesGiven(k)) {
     if (flags.args.length > 0)
@@ -106,25 +115,25 @@ function* collect(k: Kubectl, selecting: boolean): Task<{ doomed: DeleteTarget[]
       kustomize: flags.string('kustomize'),
       recursive: flags.bool('recursive'),
     });
-    return { doomed: files.infos, errors: files.errors };
+    return { targets: files.infos, errors: files.errors };
   }
   const allNamespaces = flags.bool('all-namespaces');
   const options = { selector: flags.string('selector'), fieldSelector: flags.string('field-selector'), allNamespaces };
   const wanted = yield* resolveWanted(k, { args: flags.args, ...options, all: flags.bool('all') });
   if (wanted.kind === 'names')
-    return { doomed: wanted.items.map((item) => ({ ...item, namespace: item.mapping.namespaced ? k.namespace : '' })), errors: [] };
-  if (!selecting) return { doomed: [], errors: [] };
-  const target: DeleteTarget[] = [];
+    return { targets: wanted.items.map((item) => ({ ...item, namespace: item.mapping.namespaced ? k.namespace : '' })), errors: [] };
+  if (!selecting) return { targets: [], errors: [] };
+  const targets: DeleteTarget[] = [];
   const errors: unknown[] = [];
   for (const item of wanted.items) {
     try {
       for (const object of itemsOf(yield* listAll(k, item.mapping, options), item.mapping))
-        target.push({ mapping: item.mapping, namespace: object.metadata.namespace ?? '', name: object.metadata.name });
+        targets.push({ mapping: item.mapping, namespace: object.metadata.namespace ?? '', name: object.metadata.name });
     } catch (error) {
       errors.push(error);
     }
   }
-  return { doomed: target, errors };
+  return { targets, errors };
 }
 
 export interface DeleteSettings {
@@ -132,16 +141,16 @@ export interface DeleteSettings {
   readonly policy: string;
   readonly dryRun: 'none' | 'client' | 'server';
   readonly ignoreNotFound: boolean;
-  readonly quietName?: boolean;
+  readonly printsNameOnly?: boolean;
   /** `deleted`, not `force deleted`, whatever the grace. */
-  readonly plainWords?: boolean;
+  readonly omitsForce?: boolean;
 }
 
-export function* deleteAll(k: Kubectl, target: readonly DeleteTarget[], errors: unknown[], settings: DeleteSettings): Task<void> {
+export function* deleteAll(k: Kubectl, targets: readonly DeleteTarget[], errors: unknown[], settings: DeleteSettings): Task<void> {
   const { flags } = k;
-  const deleted: { doomed: DeleteTarget; uid: string }[] = [];
-  const firstClusterScoped = target.find(({ mapping }) => !mapping.namespaced);
-  for (const each of target) {
+  const deleted: { target: DeleteTarget; uid: string }[] = [];
+  const firstClusterScoped = targets.find(({ mapping }) => !mapping.namespaced);
+  for (const each of targets) {
     if (each === firstClusterScoped && k.target.namespaceGiven)
       k.warn('deleting cluster-scoped resources, not scoped to the provided namespace');
     if (settings.dryRun === 'client') {
@@ -158,20 +167,20 @@ export function* deleteAll(k: Kubectl, target: readonly DeleteTarget[], errors: 
           ...definedFields({ dryRun: settings.dryRun === 'server' ? ['All'] : undefined }),
         },
       });
-      deleted.push({ doomed: each, uid: answer?.details?.uid ?? answer?.metadata?.uid ?? '' });
+      deleted.push({ target: each, uid: answer?.details?.uid ?? answer?.metadata?.uid ?? '' });
       printDeleted(k, each, settings);
     } catch (error) {
       if (settings.ignoreNotFound && (error as { status?: { reason?: string } }).status?.reason === 'NotFound') continue;
       errors.push(addSource('deleting', each.source ?? '', error));
     }
   }
-  if (target.length === 0 && errors.length === 0) k.line('No resources found');
+  if (targets.length === 0 && errors.length === 0) k.line('No resources found');
   // Wait last, and only for objects that were really deleted.
   if (flags.has('wait') && flags.bool('wait') && settings.dryRun === 'none') {
     const timeoutMs = flags.duration('timeout') === 0 ? 7 * 24 * 3600 * 1000 : flags.duration('timeout');
     for (const each of deleted) {
       try {
-        yield* waitForDeletion(k, each.doomed, each.uid, timeoutMs);
+        yield* waitForDeletion(k, each.target, each.uid, timeoutMs);
       } catch (error) {
         const reason = (error as { status?: { reason?: string } }).status?.reason;
         // Without the right to watch, kubectl does not wait.
@@ -183,11 +192,11 @@ export function* deleteAll(k: Kubectl, target: readonly DeleteTarget[], errors: 
 }
 
 function printDeleted(k: Kubectl, target: DeleteTarget, settings: DeleteSettings): void {
-  if (settings.quietName === true) {
+  if (settings.printsNameOnly === true) {
     k.line(`${kindName(target.mapping)}/${target.name}`);
     return;
   }
-  const operation = settings.grace === 0 && settings.plainWords !== true ? 'force deleted' : 'deleted';
+  const operation = settings.grace === 0 && settings.omitsForce !== true ? 'force deleted' : 'deleted';
   const where = target.mapping.namespaced ? ` from ${target.namespace} namespace` : '';
   k.line(`${kindName(target.mapping)} "${target.name}" ${operation}${where}${dryRunSuffix(settings.dryRun)}`);
 }

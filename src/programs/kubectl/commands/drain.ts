@@ -1,13 +1,15 @@
 // kubectl cordon | uncordon | drain.
 import { ascending } from '../../../api/meta/order.ts';
+import type { Pod } from '../../../api/generated/core-v1.ts';
 import { definedFields } from '../../../api/meta/defined-fields.ts';
+import { mirrorAnnotation } from '../../../api/meta/well-known.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { ApiError } from '../../../client/api-error.ts';
 import { parseSelector } from '../../../api/meta/labels.ts';
 import { formatDuration } from '../../../api/meta/time.ts';
 import { dryRunFlag, selectorFlag, type Command } from '../command.ts';
 import { itemsOf, missingResource, type Info } from '../builder.ts';
-import { CommandError, isNetworkError, ManyErrors, messageOf, SilentExit, throwAll, usageError } from '../errors.ts';
+import { catchError, CommandError, isNetworkError, ManyErrors, messageOf, SilentExit, throwAll, usageError } from '../errors.ts';
 import { flag } from '../flags.ts';
 import { quote } from '../go-text.ts';
 import { Kubectl, type Any } from '../kubectl.ts';
@@ -119,12 +121,12 @@ export const drainCommand: Command = {
 /** Several errors in Go's brackets. */
 const aggregate = (error: unknown): string => (error instanceof ManyErrors ? `[${error.message}]` : messageOf(error));
 
-interface Sorted {
+interface PodsToEvict {
   readonly evict: readonly Any[];
   readonly warnings: readonly string[];
 }
 
-function* sortPods(k: Kubectl, node: string): Task<Sorted> {
+function* selectPodsToEvict(k: Kubectl, node: string): Task<PodsToEvict> {
   const { flags } = k;
   const list: Any = yield* k.call('GET', '/api/v1/pods', {
     query: {
@@ -140,42 +142,11 @@ function* sortPods(k: Kubectl, node: string): Task<Sorted> {
     map.set(text, [...(map.get(text) ?? []), `${pod.metadata.namespace}/${pod.metadata.name}`]);
   };
   for (const pod of itemsOf(list, podMapping)) {
-    if (pod.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined) continue;
-    const controller = (pod.metadata.ownerReferences ?? []).find((owner: Any) => owner.controller === true);
-    const finished = pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed';
-    if (controller?.kind === 'DaemonSet' && !finished) {
-      let missing: ApiError | undefined;
-      try {
-        yield* k.call('GET', k.path(Kubectl.mapping('apps', 'v1', 'daemonsets', 'DaemonSet'), pod.metadata.namespace, controller.name));
-      } catch (error) {
-        if (!(error instanceof ApiError)) throw error;
-        missing = error;
-      }
-      if (missing?.status.reason !== 'NotFound' || !flags.bool('force')) {
-        if (missing !== undefined) note(problems, `cannot delete ${missing.message}`, pod);
-        else
-          note(
-            flags.bool('ignore-daemonsets') ? warnings : problems,
-            flags.bool('ignore-daemonsets')
-              ? 'ignoring DaemonSet-managed Pods'
-              : 'cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore)',
-            pod,
-          );
-        continue;
-      }
-    }
-    if ((pod.spec.volumes ?? []).some((volume: Any) => volume.emptyDir !== undefined) && !finished && !flags.bool('delete-emptydir-data')) {
-      note(problems, 'cannot delete Pods with local storage (use --delete-emptydir-data to override)', pod);
-      continue;
-    }
-    if (controller === undefined && !finished) {
-      if (flags.bool('force')) note(warnings, 'deleting Pods that declare no controller', pod);
-      else {
-        note(problems, 'cannot delete Pods that declare no controller (use --force to override)', pod);
-        continue;
-      }
-    }
-    evict.push(pod);
+    if (pod.metadata.annotations?.[mirrorAnnotation] !== undefined) continue;
+    const verdict = yield* checkPod(k, pod);
+    if (verdict.problem !== undefined) note(problems, verdict.problem, pod);
+    if (verdict.warning !== undefined) note(warnings, verdict.warning, pod);
+    if (verdict.evict === true) evict.push(pod);
   }
   const lines = (map: Map<string, string[]>): string[] =>
     [...map].sort((a, b) => ascending(a[0], b[0])).map(([text, pods]) => `${text}: ${pods.join(', ')}`);
@@ -183,9 +154,32 @@ function* sortPods(k: Kubectl, node: string): Task<Sorted> {
   return { evict, warnings: lines(warnings) };
 }
 
+/** Decides whether to evict a pod. A `problem` stops the whole drain. */
+function* checkPod(k: Kubectl, pod: Pod): Task<{ evict?: true; warning?: string; problem?: string }> {
+  const { flags } = k;
+  if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed') return { evict: true };
+  const controller = pod.metadata.ownerReferences?.find((owner) => owner.controller === true);
+  if (controller?.kind === 'DaemonSet') {
+    try {
+      yield* k.call('GET', k.path(Kubectl.mapping('apps', 'v1', 'daemonsets', 'DaemonSet'), pod.metadata.namespace ?? '', controller.name));
+      if (flags.bool('ignore-daemonsets')) return { warning: 'ignoring DaemonSet-managed Pods' };
+      return { problem: 'cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore)' };
+    } catch (error) {
+      if (!(error instanceof ApiError)) throw error;
+      // With --force, the pod of a deleted DaemonSet is treated like any other.
+      if (error.reason !== 'NotFound' || !flags.bool('force')) return { problem: `cannot delete ${error.message}` };
+    }
+  }
+  if (pod.spec.volumes?.some(({ emptyDir }) => emptyDir !== undefined) && !flags.bool('delete-emptydir-data'))
+    return { problem: 'cannot delete Pods with local storage (use --delete-emptydir-data to override)' };
+  if (controller !== undefined) return { evict: true };
+  if (flags.bool('force')) return { evict: true, warning: 'deleting Pods that declare no controller' };
+  return { problem: 'cannot delete Pods that declare no controller (use --force to override)' };
+}
+
 function* drainNode(k: Kubectl, node: string, dryRun: DryRun): Task<void> {
   const { flags } = k;
-  const { evict, warnings } = yield* sortPods(k, node);
+  const { evict, warnings } = yield* selectPodsToEvict(k, node);
   if (warnings.length > 0) k.warn(warnings.join('; '));
   if (evict.length === 0) return;
   if (dryRun === 'client') {
@@ -197,7 +191,7 @@ function* drainNode(k: Kubectl, node: string, dryRun: DryRun): Task<void> {
     if (flags.bool('disable-eviction')) yield* deletePods(k, evict, deadlineMs, dryRun);
     else yield* evictPods(k, evict, deadlineMs, dryRun);
   } catch (error) {
-    const pending = (yield* sortPods(k, node)).evict;
+    const pending = (yield* selectPodsToEvict(k, node)).evict;
     if (pending.length > 0)
       k.err(
         [
@@ -219,16 +213,6 @@ function* evictPods(k: Kubectl, pods: readonly Any[], deadlineMs: number, dryRun
     if (failure !== undefined && failure !== null) errors.push(failure);
   }
   throwAll(errors);
-}
-
-/** A spawned task may not throw: it hands its failure over. */
-function* catchError(task: Task<void>): Task<unknown> {
-  try {
-    yield* task;
-    return null;
-  } catch (error) {
-    return error;
-  }
 }
 
 function deleteOptions(k: Kubectl, dryRun: DryRun): Any {

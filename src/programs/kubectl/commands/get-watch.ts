@@ -39,7 +39,6 @@ export function* watch(k: Kubectl, targets: readonly GetTarget[], options: ListO
         ? 'warning: --watch requested, --sort-by will be ignored for watch events received'
         : 'warning: --watch-only requested, --sort-by will be ignored',
     );
-  const withEvents = k.flags.bool('output-watch-events');
   const path = k.path(target.mapping, target.namespace);
   const fieldSelector = target.name === '' ? options.fieldSelector : `metadata.name=${target.name}`;
   const headers: Record<string, string> = printer === undefined && k.flags.bool('server-print') ? { accept: tableAccept } : {};
@@ -47,9 +46,51 @@ export function* watch(k: Kubectl, targets: readonly GetTarget[], options: ListO
     ...listQuery({ ...options, fieldSelector: fieldSelector ?? '' }),
     includeObject: k.flags.string('sort-by') === '' ? undefined : 'Object',
   };
+  const show = eventPrinter(k, target, options, printer);
+  let listed: Any;
+  try {
+    listed =
+      target.name === ''
+        ? yield* k.call('GET', path, { headers, query })
+        : yield* k.call('GET', k.path(target.mapping, target.namespace, target.name), { headers });
+  } catch (error) {
+    throw target.name === '' ? explainListError(error, target.mapping, options) : error;
+  }
+  // An object's own version may be older than the collection's: watch from there all the same, as kubectl does.
+  const resourceVersion = listed.metadata?.resourceVersion ?? '0';
+  if (!k.flags.bool('watch-only')) {
+    const isTable = listed.kind === 'Table';
+    if (printer === undefined) {
+      if (!isTable || (listed.rows ?? []).length > 0) show(listed, 'ADDED');
+    } else if (target.name !== '') show(listed, 'ADDED');
+    else for (const item of itemsOf(listed, target.mapping)) show(item, 'ADDED');
+  }
+  const watchQuery = { ...query, limit: undefined };
+  const endsMs = k.timeoutMs === undefined ? undefined : k.host.clock.nowMs() + k.timeoutMs;
+  const stream = yield* k.stream('GET', path, { ...watchQuery, watch: 'true', resourceVersion }, undefined, headers);
+  for (;;) {
+    const event = (yield* receiveUntil(k, stream, endsMs)) as Any;
+    // When the server ends a long watch, kubectl ends too.
+    if (event === undefined) return 0;
+    if (event.type === 'ERROR') {
+      stream.close();
+      throw new CommandError(String(event.object?.message ?? 'watch failed'));
+    }
+    if (event.type === 'BOOKMARK') continue;
+    const object =
+      event.object.kind === undefined
+        ? { apiVersion: apiVersionOf(target.mapping), kind: target.mapping.kind, ...event.object }
+        : event.object;
+    show(object, event.type);
+  }
+}
+
+/** Returns a function that prints one event. A table gets its header only once. */
+function eventPrinter(k: Kubectl, target: GetTarget, options: ListOptions, printer: ObjectPrinter | undefined) {
+  const withEvents = k.flags.bool('output-watch-events');
   const writer = new TabWriter(tableOptions);
   let headersDone = false;
-  const show = (object: Any, event: string): void => {
+  return (object: Any, event: string): void => {
     if (printer !== undefined) {
       const format = k.flags.string('output');
       if (!withEvents || format === 'name') k.out(printer(object));
@@ -66,47 +107,4 @@ export function* watch(k: Kubectl, targets: readonly GetTarget[], options: ListO
     headersDone = true;
     k.out(writer.flush());
   };
-  let resourceVersion = '0';
-  let listed: Any;
-  try {
-    listed =
-      target.name === ''
-        ? yield* k.call('GET', path, { headers, query })
-        : yield* k.call('GET', k.path(target.mapping, target.namespace, target.name), { headers });
-  } catch (error) {
-    throw target.name === '' ? explainListError(error, target.mapping, options) : error;
-  }
-  // An object's own version may be older than the collection's: watch from there all the same, as kubectl does.
-  resourceVersion = listed.metadata?.resourceVersion ?? '0';
-  if (!k.flags.bool('watch-only')) {
-    const isTable = listed.kind === 'Table';
-    if (printer === undefined) {
-      if (!isTable || (listed.rows ?? []).length > 0) show(listed, 'ADDED');
-    } else if (target.name !== '') show(listed, 'ADDED');
-    else for (const item of itemsOf(listed, target.mapping)) show(item, 'ADDED');
-  }
-  const watchQuery = { ...query, limit: undefined };
-  const endsMs = k.timeoutMs === undefined ? undefined : k.host.clock.nowMs() + k.timeoutMs;
-  let known = resourceVersion;
-  for (;;) {
-    const stream = yield* k.stream('GET', path, { ...watchQuery, watch: 'true', resourceVersion: known }, undefined, headers);
-    for (;;) {
-      const event = (yield* receiveUntil(k, stream, endsMs)) as Any;
-      if (event === undefined) break;
-      if (event.type === 'ERROR') {
-        stream.close();
-        throw new CommandError(String(event.object?.message ?? 'watch failed'));
-      }
-      const version = event.object?.metadata?.resourceVersion ?? event.object?.rows?.[0]?.object?.metadata?.resourceVersion;
-      if (version !== undefined) known = version;
-      if (event.type === 'BOOKMARK') continue;
-      const object =
-        event.object.kind === undefined
-          ? { apiVersion: apiVersionOf(target.mapping), kind: target.mapping.kind, ...event.object }
-          : event.object;
-      show(object, event.type);
-    }
-    // The server ends long watches in an orderly way; kubectl then ends as well.
-    return 0;
-  }
 }

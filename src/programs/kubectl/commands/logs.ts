@@ -3,7 +3,7 @@ import type { Task } from '../../../kernel/task.ts';
 import { ApiError } from '../../../client/api-error.ts';
 import { parseTime } from '../../../api/meta/time.ts';
 import { containerFlag, podTimeoutFlag, selectorFlag, type Command } from '../command.ts';
-import { CommandError, messageOf, throwAll, usageError } from '../errors.ts';
+import { catchError, CommandError, messageOf, throwAll, usageError } from '../errors.ts';
 import { flag, parseGoDuration } from '../flags.ts';
 import type { Any, Kubectl } from '../kubectl.ts';
 import { listObjects, podMapping } from './act.ts';
@@ -73,7 +73,7 @@ export const logsCommand: Command = {
             `but maximum allowed concurrency is ${flags.int('max-log-requests')}, use --max-log-requests to increase the limit`,
         );
       const handles = sources.map((source, index) =>
-        k.host.tasks.spawn(`logs-${index}`, guarded(printLog(k, source.pod, source.container, prefixed))),
+        k.host.tasks.spawn(`logs-${index}`, catchError(printLog(k, source.pod, source.container, prefixed))),
       );
       const errors: unknown[] = [];
       for (const handle of handles) {
@@ -93,15 +93,6 @@ export const logsCommand: Command = {
     }
   },
 };
-
-function* guarded(task: Task<void>): Task<unknown> {
-  try {
-    yield* task;
-    return null;
-  } catch (error) {
-    return error;
-  }
-}
 
 function checked(pod: Any, container: string): string {
   if (!allContainers(pod).some((each) => each.name === container))

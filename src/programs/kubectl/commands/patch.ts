@@ -209,7 +209,7 @@ export const replaceCommand: Command = {
         policy: 'Background',
         dryRun,
         ignoreNotFound: true,
-        plainWords: true,
+        omitsForce: true,
       });
       for (const info of infos) yield* untilGone(k, info);
     }

@@ -1,11 +1,10 @@
 // kubectl taint.
-import { definedFields } from '../../../api/meta/defined-fields.ts';
+import { definedFields, nonEmpty } from '../../../api/meta/defined-fields.ts';
 import { isQualifiedName, isValidLabelValue } from '../../../api/meta/names.ts';
 import { dryRunFlag, fieldManagerFlag, outputFlags, selectorFlag, validateFlag, type Command } from '../command.ts';
 import { CommandError, throwAll, usageError } from '../errors.ts';
 import { flag } from '../flags.ts';
 import { quote } from '../go-text.ts';
-import type { Any } from '../kubectl.ts';
 import { ResultPrinter } from '../printers/print-object.ts';
 import { dryRunOf, fetchTargets, patchObject } from './act.ts';
 
@@ -70,36 +69,7 @@ export const taintCommand: Command = {
     const resources = index < 0 ? [...flags.args] : flags.args.slice(0, index);
     const changes = index < 0 ? [] : flags.args.slice(index);
     if (resources.length < 1) throw new CommandError('one or more resources must be specified as <resource> <name>');
-    const additions: TaintArgument[] = [];
-    const removals: TaintArgument[] = [];
-    try {
-      for (const change of changes) {
-        if (change.endsWith('-')) removals.push(parseTaint(change.slice(0, -1)));
-        else if (change.includes(':')) {
-          const taint = parseTaint(change);
-          additions.push(taint);
-        } else parseTaint(change);
-      }
-    } catch (error) {
-      throw usageError('kubectl taint', (error as Error).message);
-    }
-    const seen = new Set<string>();
-    for (const taint of additions) {
-      const id = `${taint.key}:${taint.effect}`;
-      if (seen.has(id))
-        throw usageError(
-          'kubectl taint',
-          `duplicated taints with the same key and effect: {${taint.key} ${taint.value ?? ''} ${taint.effect ?? ''} <nil>}`,
-        );
-      seen.add(id);
-    }
-    if (additions.length === 0 && removals.length === 0) throw new CommandError('at least one taint update is required');
-    for (const added of additions)
-      for (const removed of removals)
-        if (added.key === removed.key && (removed.effect === undefined || added.effect === removed.effect))
-          throw new CommandError(
-            `can not both modify and remove the following taint(s) in the same command: ${added.key}=${removed.effect ?? ''}`,
-          );
+    const { additions, removals } = parseChanges(changes);
     const dryRun = dryRunOf(k);
     const printer = new ResultPrinter(k);
     const mapping = yield* k.discovery.find((resources[0] as string).split('/')[0] as string);
@@ -107,31 +77,17 @@ export const taintCommand: Command = {
     const { infos, errors } = yield* fetchTargets(k, resources, { keepGoing: true });
     for (const info of infos) {
       try {
-        const now: TaintArgument[] = info.object.spec.taints ?? [];
-        const same = (a: TaintArgument, b: TaintArgument): boolean => a.key === b.key && a.effect === b.effect;
-        if (!flags.bool('overwrite') && additions.some((taint) => now.some((each) => same(each, taint))))
+        const current: TaintArgument[] = info.object.spec.taints ?? [];
+        if (!flags.bool('overwrite') && additions.some((taint) => current.some((each) => matches(taint, each))))
           throw new CommandError(`node ${info.name} already has a taint(s) with same effect(s) and --overwrite is false`);
-        const missing = removals.filter(
-          (taint) => !now.some((each) => each.key === taint.key && (taint.effect === undefined || each.effect === taint.effect)),
-        );
+        const missing = removals.filter((taint) => !current.some((each) => matches(taint, each)));
         if (missing.length > 0) throw new CommandError(missing.map((taint) => `taint ${quote(taintText(taint))} not found`).join('\n'));
-        const kept = now.filter(
-          (each) =>
-            !removals.some((taint) => each.key === taint.key && (taint.effect === undefined || each.effect === taint.effect)) &&
-            !additions.some((taint) => same(each, taint)),
-        );
-        const taints = [...additions, ...kept];
+        const kept = current.filter((each) => ![...removals, ...additions].some((taint) => matches(taint, each)));
+        const patch = { spec: { taints: nonEmpty([...additions, ...kept]) ?? null } };
         const whenAdding = removals.length === 0 && !flags.bool('overwrite') ? 'tainted' : 'modified';
         const operation = additions.length === 0 ? 'untainted' : whenAdding;
-        let answer: Any = info.object;
-        if (dryRun !== 'client')
-          answer = yield* patchObject(
-            k,
-            info,
-            'strategic',
-            { spec: { taints: taints.length === 0 ? null : taints } },
-            { manager: flags.string('field-manager'), dryRun },
-          );
+        const options = { manager: flags.string('field-manager'), dryRun };
+        const answer = dryRun === 'client' ? info.object : yield* patchObject(k, info, 'strategic', patch, options);
         printer.print({ apiVersion: 'v1', kind: 'Node', ...answer }, operation);
       } catch (error) {
         errors.push(error);
@@ -140,3 +96,41 @@ export const taintCommand: Command = {
     throwAll(errors);
   },
 };
+
+/** An argument without an effect matches every taint with its key. */
+function matches(argument: TaintArgument, taint: TaintArgument): boolean {
+  return argument.key === taint.key && (argument.effect === undefined || argument.effect === taint.effect);
+}
+
+/** `key=value:effect` adds a taint, and `key[:effect]-` removes it. */
+function parseChanges(changes: readonly string[]): { additions: TaintArgument[]; removals: TaintArgument[] } {
+  const additions: TaintArgument[] = [];
+  const removals: TaintArgument[] = [];
+  try {
+    for (const change of changes) {
+      if (change.endsWith('-')) removals.push(parseTaint(change.slice(0, -1)));
+      else if (change.includes(':')) additions.push(parseTaint(change));
+      else parseTaint(change); // Only for its error message.
+    }
+  } catch (error) {
+    throw usageError('kubectl taint', (error as Error).message);
+  }
+  const seen = new Set<string>();
+  for (const taint of additions) {
+    const id = `${taint.key}:${taint.effect}`;
+    if (seen.has(id))
+      throw usageError(
+        'kubectl taint',
+        `duplicated taints with the same key and effect: {${taint.key} ${taint.value ?? ''} ${taint.effect ?? ''} <nil>}`,
+      );
+    seen.add(id);
+  }
+  if (additions.length === 0 && removals.length === 0) throw new CommandError('at least one taint update is required');
+  for (const added of additions)
+    for (const removed of removals)
+      if (matches(removed, added))
+        throw new CommandError(
+          `can not both modify and remove the following taint(s) in the same command: ${added.key}=${removed.effect ?? ''}`,
+        );
+  return { additions, removals };
+}

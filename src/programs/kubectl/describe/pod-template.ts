@@ -71,18 +71,22 @@ export function describeContainers(
     if (container.readinessProbe !== undefined) w.at(2, `Readiness:\t${probeText(container.readinessProbe)}`);
     if (container.startupProbe !== undefined) w.at(2, `Startup:\t${probeText(container.startupProbe)}`);
     environment(w, container, resolve);
-    const mounts: Any[] = [...(container.volumeMounts ?? [])].sort((a: Any, b: Any) => ascending(a.mountPath, b.mountPath));
-    w.at(2, `Mounts:${mounts.length === 0 ? '\t<none>' : ''}`);
-    for (const mount of mounts) {
-      const access = mount.readOnly === true ? 'ro' : 'rw';
-      const subPathText = (mount.subPath ?? '') === '' ? '' : `,path="${mount.subPath}"`;
-      w.at(3, `${mount.mountPath} from ${mount.name} (${access}${subPathText})`);
-    }
-    const devices: Any[] = container.volumeDevices ?? [];
-    if (devices.length > 0) {
-      w.at(2, 'Devices:');
-      for (const device of devices) w.at(3, `${device.devicePath} from ${device.name}`);
-    }
+    describeMounts(w, container);
+  }
+}
+
+function describeMounts(w: DescribeWriter, container: Any): void {
+  const mounts: Any[] = [...(container.volumeMounts ?? [])].sort((a: Any, b: Any) => ascending(a.mountPath, b.mountPath));
+  w.at(2, `Mounts:${mounts.length === 0 ? '\t<none>' : ''}`);
+  for (const mount of mounts) {
+    const access = mount.readOnly === true ? 'ro' : 'rw';
+    const subPathText = (mount.subPath ?? '') === '' ? '' : `,path="${mount.subPath}"`;
+    w.at(3, `${mount.mountPath} from ${mount.name} (${access}${subPathText})`);
+  }
+  const devices: Any[] = container.volumeDevices ?? [];
+  if (devices.length > 0) {
+    w.at(2, 'Devices:');
+    for (const device of devices) w.at(3, `${device.devicePath} from ${device.name}`);
   }
 }
 

@@ -2,7 +2,7 @@
 import type { Task } from '../../../kernel/task.ts';
 import { humanDuration } from '../../../api/meta/time.ts';
 import { selectorText } from '../commands/act.ts';
-import { requestFacts } from '../../../api/certificates/request-facts.ts';
+import { parseSigningRequest } from '../../../api/certificates/request-facts.ts';
 import { CommandError } from '../errors.ts';
 import { quote } from '../go-text.ts';
 import type { Any } from '../kubectl.ts';
@@ -196,7 +196,7 @@ const subjectNames: readonly (readonly [string, string])[] = [
 
 export function* describeCsr({ k, object, events }: Subject): Task<string> {
   const { metadata, spec, status = {} } = object;
-  const request = requestFacts(spec.request);
+  const request = parseSigningRequest(spec.request);
   if (typeof request === 'string') throw new CommandError(`Error parsing CSR: ${request}`);
   const w = new DescribeWriter();
   const hasCondition = (type: string): boolean => (status.conditions ?? []).some((each: Any) => each.type === type);

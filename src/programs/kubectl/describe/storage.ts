@@ -1,22 +1,11 @@
 // kubectl describe persistentvolume | persistentvolumeclaim | storageclass
+import { accessModesText } from '../../../api/core/persistent-volume-claim.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { listObjects, podMapping } from '../commands/act.ts';
 import type { Any } from '../kubectl.ts';
 import type { Subject } from './describers.ts';
 import { annotationsMultiline, DescribeWriter, eventsSection, labelsMultiline, orNone, pairsText, rfc1123, since } from './writer.ts';
 import { volumeSourceLines } from './volume-source.ts';
-
-const shortMode: Readonly<Record<string, string>> = {
-  ReadWriteOnce: 'RWO',
-  ReadOnlyMany: 'ROX',
-  ReadWriteMany: 'RWX',
-  ReadWriteOncePod: 'RWOP',
-};
-const modes = (list: readonly string[] | undefined): string =>
-  Object.keys(shortMode)
-    .filter((mode) => list?.includes(mode))
-    .map((mode) => shortMode[mode])
-    .join(',');
 
 function termLines(w: DescribeWriter, level: number, terms: readonly Any[], key: string): void {
   terms.forEach((term, index) => {
@@ -44,7 +33,7 @@ export function* describePv({ k, object, events }: Subject): Task<string> {
   );
   w.line(`Claim:\t${spec.claimRef === undefined ? '' : `${spec.claimRef.namespace}/${spec.claimRef.name}`}`);
   w.line(`Reclaim Policy:\t${spec.persistentVolumeReclaimPolicy ?? ''}`);
-  w.line(`Access Modes:\t${modes(spec.accessModes)}`);
+  w.line(`Access Modes:\t${accessModesText(spec.accessModes)}`);
   if (spec.volumeMode !== undefined) w.line(`VolumeMode:\t${spec.volumeMode}`);
   w.line(`Capacity:\t${spec.capacity?.storage ?? ''}`);
   const terms: Any[] = spec.nodeAffinity?.required?.nodeSelectorTerms ?? [];
@@ -83,7 +72,7 @@ export function describeClaim(w: DescribeWriter, { metadata = {}, spec, status =
   if (whole) w.line(`Finalizers:\t[${(metadata.finalizers ?? []).join(' ')}]`);
   const bound = (spec.volumeName ?? '') !== '';
   w.line(`Capacity:\t${bound ? (status.capacity?.storage ?? '0') : ''}`);
-  w.line(`Access Modes:\t${bound ? modes(status.accessModes) : ''}`);
+  w.line(`Access Modes:\t${bound ? accessModesText(status.accessModes) : ''}`);
   if (spec.volumeMode !== undefined) w.line(`VolumeMode:\t${spec.volumeMode}`);
   if (spec.dataSource === undefined) return;
   w.line('DataSource:');

@@ -1,6 +1,6 @@
 // sleep date hostname env ps uname whoami id uptime free watch clear sync nproc which-like odds and ends
 import { ascending } from '../../../api/meta/order.ts';
-import { civilTime } from '../../../api/meta/time.ts';
+import { civilTime, months, weekdays } from '../../../api/meta/time.ts';
 import type { Host, Program, Signal } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { ownPrefix } from '../../images/image-facts.ts';
@@ -35,9 +35,6 @@ const sleep = applet('sleep', function* (host, args) {
   return 0;
 });
 
-const weekdays = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
-const monthNames = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
-
 export function formatDate(ms: number, format: string): string {
   const civil = civilTime(ms);
   const two = (n: number): string => String(n).padStart(2, '0');
@@ -50,7 +47,7 @@ export function formatDate(ms: number, format: string): string {
     M: two(civil.minute),
     S: two(civil.second),
     a: weekday,
-    b: monthNames[civil.month - 1] as string,
+    b: months[civil.month - 1] as string,
     e: String(civil.day).padStart(2),
     Z: 'UTC',
     z: '+0000',

@@ -24,15 +24,15 @@ export const interPodAffinity: Plugin = {
   name: 'InterPodAffinity',
   filter: {
     prepare: (pod: PodInfo, view: ClusterView): Prepared<FilterState> => {
-      const own = pod.requiredAffinity.length > 0 || pod.requiredAntiAffinity.length > 0;
-      if (!own && view.cache.antiAffinityPods === 0) return skip;
+      const hasOwnTerms = pod.requiredAffinity.length > 0 || pod.requiredAntiAffinity.length > 0;
+      if (!hasOwnTerms && view.cache.antiAffinityPods === 0) return skip;
       const state: FilterState = { view, affinity: new Map(), antiAffinity: new Map(), existing: new Map() };
       for (const node of view.cache.nodes()) {
         for (const other of node.withRequiredAntiAffinity) countExisting(state, pod, other, node, 1);
-        if (!own) continue;
+        if (!hasOwnTerms) continue;
         for (const { group, all } of node.groups.values()) countOwn(state, pod, group.namespace, group.labels, node, all);
       }
-      return own || state.existing.size > 0 ? { kind: 'state', state } : skip;
+      return hasOwnTerms || state.existing.size > 0 ? { kind: 'state', state } : skip;
     },
     check: (state: FilterState, pod: PodInfo, node: NodeInfo) => {
       if (!satisfiesAffinity(state, pod, node)) return affinityRefusal;
@@ -61,25 +61,22 @@ export const interPodAffinity: Plugin = {
   score: {
     weight: 2,
     prepare: (pod: PodInfo, view: ClusterView): Counts | undefined => {
-      const own = pod.preferredAffinity.length > 0 || pod.preferredAntiAffinity.length > 0;
+      const hasOwnTerms = pod.preferredAffinity.length > 0 || pod.preferredAntiAffinity.length > 0;
       const scores: Counts = new Map();
-      for (const node of own ? view.cache.nodes() : view.cache.nodesWithAffinity()) {
-        if (own) {
-          for (const { group, all } of node.groups.values()) {
-            for (const { term, weight } of pod.preferredAffinity)
-              if (matches(term, group.namespace, group.labels, view)) bump(scores, term.topologyKey, node, weight * all);
-            for (const { term, weight } of pod.preferredAntiAffinity)
-              if (matches(term, group.namespace, group.labels, view)) bump(scores, term.topologyKey, node, -weight * all);
-          }
-        }
+      /** Scores the node by the preferences of `owner` about `count` pods like `target`. */
+      const addPreferences = (node: NodeInfo, owner: PodInfo, target: Pick<PodInfo, 'namespace' | 'labels'>, count: number): void => {
+        for (const { term, weight } of owner.preferredAffinity)
+          if (matches(term, target.namespace, target.labels, view)) addToDomain(scores, term.topologyKey, node, weight * count);
+        for (const { term, weight } of owner.preferredAntiAffinity)
+          if (matches(term, target.namespace, target.labels, view)) addToDomain(scores, term.topologyKey, node, -weight * count);
+      };
+      for (const node of hasOwnTerms ? view.cache.nodes() : view.cache.nodesWithAffinity()) {
+        if (hasOwnTerms) for (const { group, all } of node.groups.values()) addPreferences(node, pod, group, all);
         for (const other of node.withAffinity) {
           // A hard term of an existing pod counts 1 (hardPodAffinityWeight).
           for (const term of other.requiredAffinity)
-            if (matches(term, pod.namespace, pod.labels, view)) bump(scores, term.topologyKey, node, 1);
-          for (const { term, weight } of other.preferredAffinity)
-            if (matches(term, pod.namespace, pod.labels, view)) bump(scores, term.topologyKey, node, weight);
-          for (const { term, weight } of other.preferredAntiAffinity)
-            if (matches(term, pod.namespace, pod.labels, view)) bump(scores, term.topologyKey, node, -weight);
+            if (matches(term, pod.namespace, pod.labels, view)) addToDomain(scores, term.topologyKey, node, 1);
+          addPreferences(node, other, pod, 1);
         }
       }
       return scores.size === 0 ? undefined : scores;
@@ -118,7 +115,7 @@ function matches(term: AffinityTerm, namespace: string, labels: Labels, view: Cl
   return term.matches(labels);
 }
 
-function bump(counts: Counts, topologyKey: string, node: NodeInfo, by: number): void {
+function addToDomain(counts: Counts, topologyKey: string, node: NodeInfo, by: number): void {
   const value = node.labels[topologyKey];
   if (value === undefined) return;
   const key = `${topologyKey}\n${value}`;
@@ -128,26 +125,26 @@ function bump(counts: Counts, topologyKey: string, node: NodeInfo, by: number): 
 
 function countExisting(state: FilterState, pod: PodInfo, other: PodInfo, node: NodeInfo, sign: 1 | -1): void {
   for (const term of other.requiredAntiAffinity)
-    if (matches(term, pod.namespace, pod.labels, state.view)) bump(state.existing, term.topologyKey, node, sign);
+    if (matches(term, pod.namespace, pod.labels, state.view)) addToDomain(state.existing, term.topologyKey, node, sign);
 }
 
 function countOwn(state: FilterState, pod: PodInfo, namespace: string, labels: Labels, node: NodeInfo, by: number): void {
   // A pod counts for affinity only when it matches all the terms.
   if (pod.requiredAffinity.length > 0 && pod.requiredAffinity.every((term) => matches(term, namespace, labels, state.view))) {
-    for (const { topologyKey } of pod.requiredAffinity) bump(state.affinity, topologyKey, node, by);
+    for (const { topologyKey } of pod.requiredAffinity) addToDomain(state.affinity, topologyKey, node, by);
   }
   for (const term of pod.requiredAntiAffinity)
-    if (matches(term, namespace, labels, state.view)) bump(state.antiAffinity, term.topologyKey, node, by);
+    if (matches(term, namespace, labels, state.view)) addToDomain(state.antiAffinity, term.topologyKey, node, by);
 }
 
 function satisfiesAffinity(state: FilterState, pod: PodInfo, node: NodeInfo): boolean {
-  let near = true;
+  let hasAllNeighbours = true;
   for (const { topologyKey } of pod.requiredAffinity) {
     const value = node.labels[topologyKey];
     if (value === undefined) return false;
-    if ((state.affinity.get(`${topologyKey}\n${value}`) ?? 0) <= 0) near = false;
+    if ((state.affinity.get(`${topologyKey}\n${value}`) ?? 0) <= 0) hasAllNeighbours = false;
   }
-  if (near) return true;
+  if (hasAllNeighbours) return true;
   // The first pod of a group that wants to be together must be allowed to start somewhere.
   for (const count of state.affinity.values()) if (count > 0) return false;
   return pod.requiredAffinity.every((term) => matches(term, pod.namespace, pod.labels, state.view));

@@ -48,36 +48,42 @@ function collectData(k: Kubectl, kind: 'ConfigMap' | 'Secret', defaultKey?: stri
     if (equals <= 0) throw new CommandError(`invalid literal source ${literal}, expected key=value`);
     add(literal.slice(0, equals), literal.slice(equals + 1));
   }
-  for (const source of listOf('from-file')) {
-    const equals = source.indexOf('=');
-    if (equals >= 0 && equals !== source.lastIndexOf('=')) throw new CommandError("key names or file paths cannot contain '='");
-    if (equals === 0) throw new CommandError(`key name for file path ${source.slice(1)} missing`);
-    if (equals === source.length - 1) throw new CommandError(`file path for key name ${source.slice(0, -1)} missing`);
-    const path = equals < 0 ? source : source.slice(equals + 1);
-    const full = absolute(k, path);
-    const content = k.host.disk.readText(full);
-    if (content !== undefined) add(equals < 0 ? (defaultKey ?? (path.split('/').pop() as string)) : source.slice(0, equals), content);
-    else {
-      const inside = k.host.disk.list(full).filter((file) => file.startsWith(`${full}/`) && !file.slice(full.length + 1).includes('/'));
-      if (inside.length === 0) throw new CommandError(`error reading ${path}: no such file or directory`);
-      if (equals >= 0) throw new CommandError('cannot give a key name for a directory path');
-      for (const file of inside) add(file.slice(full.length + 1), k.host.disk.readText(file) ?? '');
-    }
-  }
-  for (const path of listOf('from-env-file')) {
-    const content = k.host.disk.readText(absolute(k, path));
-    if (content === undefined) throw new CommandError(`error reading ${path}: no such file or directory`);
-    for (const raw of content.split('\n')) {
-      const line = raw.replace(/^\s+/, '');
-      if (line === '' || line.startsWith('#')) continue;
-      const equals = line.indexOf('=');
-      const key = equals < 0 ? line : line.slice(0, equals);
-      const problems = isEnvVarName(key);
-      if (problems.length > 0) throw new CommandError(`"${key}" is not a valid key name: ${problems.join(';')}`);
-      add(key, equals < 0 ? (k.host.env[key] ?? '') : line.slice(equals + 1));
-    }
-  }
+  for (const source of listOf('from-file')) addFiles(k, source, defaultKey, add);
+  for (const path of listOf('from-env-file')) addEnvFile(k, path, add);
   return data;
+}
+
+type AddKey = (key: string, value: string) => void;
+
+/** `source` is [KEY=]PATH. A folder adds each file in it under the file's name. */
+function addFiles(k: Kubectl, source: string, defaultKey: string | undefined, add: AddKey): void {
+  const equals = source.indexOf('=');
+  if (equals >= 0 && equals !== source.lastIndexOf('=')) throw new CommandError("key names or file paths cannot contain '='");
+  if (equals === 0) throw new CommandError(`key name for file path ${source.slice(1)} missing`);
+  if (equals === source.length - 1) throw new CommandError(`file path for key name ${source.slice(0, -1)} missing`);
+  const path = equals < 0 ? source : source.slice(equals + 1);
+  const full = absolute(k, path);
+  const content = k.host.disk.readText(full);
+  if (content !== undefined) return add(equals < 0 ? (defaultKey ?? (path.split('/').pop() as string)) : source.slice(0, equals), content);
+  const inside = k.host.disk.list(full).filter((file) => file.startsWith(`${full}/`) && !file.slice(full.length + 1).includes('/'));
+  if (inside.length === 0) throw new CommandError(`error reading ${path}: no such file or directory`);
+  if (equals >= 0) throw new CommandError('cannot give a key name for a directory path');
+  for (const file of inside) add(file.slice(full.length + 1), k.host.disk.readText(file) ?? '');
+}
+
+/** Each line is KEY=VALUE, or a KEY whose value comes from the environment. */
+function addEnvFile(k: Kubectl, path: string, add: AddKey): void {
+  const content = k.host.disk.readText(absolute(k, path));
+  if (content === undefined) throw new CommandError(`error reading ${path}: no such file or directory`);
+  for (const raw of content.split('\n')) {
+    const line = raw.replace(/^\s+/, '');
+    if (line === '' || line.startsWith('#')) continue;
+    const equals = line.indexOf('=');
+    const key = equals < 0 ? line : line.slice(0, equals);
+    const problems = isEnvVarName(key);
+    if (problems.length > 0) throw new CommandError(`"${key}" is not a valid key name: ${problems.join(';')}`);
+    add(key, equals < 0 ? (k.host.env[key] ?? '') : line.slice(equals + 1));
+  }
 }
 
 const encoded = (text: string): string => encodeBase64Bytes(bytesOf(text));

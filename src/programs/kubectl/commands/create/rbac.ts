@@ -1,10 +1,14 @@
 // kubectl create role | clusterrole | rolebinding | clusterrolebinding
+import type { PolicyRule } from '../../../../api/generated/rbac-v1.ts';
+import { omitEmpty } from '../../../../api/meta/defined-fields.ts';
 import { ascending } from '../../../../api/meta/order.ts';
 import type { Task } from '../../../../kernel/task.ts';
 import type { Command } from '../../command.ts';
+import type { Mapping } from '../../discovery.ts';
 import { CommandError, NoResourceMatch, SilentExit } from '../../errors.ts';
 import { flag } from '../../flags.ts';
 import type { Any, Kubectl } from '../../kubectl.ts';
+import { nonResourceVerbs } from '../auth.ts';
 import { createAndPrint, oneName } from './create-object.ts';
 import { createFlags } from './workloads.ts';
 
@@ -28,8 +32,6 @@ const known = new Set([
   '*',
 ]);
 
-const nonResourceVerbs = new Set(['get', 'put', 'post', 'head', 'options', 'delete', 'patch', '*']);
-
 /** Verbs that mean something on these resources alone. */
 const specialVerbs: Readonly<Record<string, readonly string[]>> = {
   bind: ['roles.rbac.authorization.k8s.io', 'clusterroles.rbac.authorization.k8s.io'],
@@ -51,6 +53,15 @@ function* rulesOf(k: Kubectl): Task<Any[]> {
       flags.has('non-resource-url') ? 'one of resource or nonResourceURL must be specified' : 'at least one resource must be specified',
     );
   if (resources.length > 0) for (const verb of verbs) if (!known.has(verb)) k.err(`Warning: '${verb}' is not a standard resource verb`);
+  const byGroup = yield* groupResources(k, resources, verbs);
+  const rules: Any[] = [...byGroup]
+    .sort(([a], [b]) => ascending(a, b))
+    .map(([group, list]) => ({ verbs, apiGroups: [group], resources: list, ...omitEmpty({ resourceNames: [...new Set(names)] }) }));
+  return nonResource.length > 0 ? [...rules, nonResourceRule(verbs, nonResource)] : rules;
+}
+
+/** Resolves each TYPE[/SUBRESOURCE], and returns the resource names by API group. */
+function* groupResources(k: Kubectl, resources: readonly string[], verbs: readonly string[]): Task<Map<string, string[]>> {
   const byGroup = new Map<string, string[]>();
   for (const each of resources.includes('*') ? ['*'] : resources) {
     const [type = '', subresource] = each.split('/');
@@ -58,16 +69,7 @@ function* rulesOf(k: Kubectl): Task<Any[]> {
       byGroup.set(type.slice(2), [subresource === undefined ? '*' : `*/${subresource}`]);
       continue;
     }
-    let mapping;
-    try {
-      mapping = yield* k.discovery.find(type);
-    } catch (error) {
-      if (!(error instanceof NoResourceMatch)) throw error;
-      // kubectl prints this without the usual prefix, and names the requested group.
-      const dot = type.indexOf('.');
-      k.err(dot < 0 ? error.message : `${error.message} in group ${JSON.stringify(type.slice(dot + 1))}`);
-      throw new SilentExit(1);
-    }
+    const mapping = yield* requireMapping(k, type);
     for (const verb of verbs) {
       const allowed = specialVerbs[verb];
       if (allowed !== undefined && !allowed.includes(`${mapping.resource}.${mapping.group}`))
@@ -77,21 +79,28 @@ function* rulesOf(k: Kubectl): Task<Any[]> {
     const list = byGroup.get(mapping.group) ?? [];
     if (!list.includes(name)) byGroup.set(mapping.group, [...list, name]);
   }
-  for (const verb of nonResource.length > 0 ? verbs : [])
-    if (!nonResourceVerbs.has(verb)) throw new CommandError(`invalid verb: '${verb}' for nonResourceURL`);
-  for (const url of nonResource) {
+  return byGroup;
+}
+
+function* requireMapping(k: Kubectl, type: string): Task<Mapping> {
+  try {
+    return yield* k.discovery.find(type);
+  } catch (error) {
+    if (!(error instanceof NoResourceMatch)) throw error;
+    // kubectl prints this without the usual prefix, and names the requested group.
+    const dot = type.indexOf('.');
+    k.err(dot < 0 ? error.message : `${error.message} in group ${JSON.stringify(type.slice(dot + 1))}`);
+    throw new SilentExit(1);
+  }
+}
+
+function nonResourceRule(verbs: readonly string[], urls: readonly string[]): PolicyRule {
+  for (const verb of verbs) if (!nonResourceVerbs.has(verb)) throw new CommandError(`invalid verb: '${verb}' for nonResourceURL`);
+  for (const url of urls) {
     if (url !== '*' && !url.startsWith('/')) throw new CommandError('nonResourceURL should start with /');
     if (url.slice(0, -1).includes('*')) throw new CommandError("nonResourceURL only supports wildcard matches when '*' is at the end");
   }
-  const rules: Any[] = [...byGroup]
-    .sort(([a], [b]) => ascending(a, b))
-    .map(([group, list]) => ({
-      verbs,
-      apiGroups: [group],
-      resources: list,
-      ...(names.length > 0 ? { resourceNames: [...new Set(names)] } : {}),
-    }));
-  return nonResource.length > 0 ? [...rules, { verbs, nonResourceURLs: nonResource }] : rules;
+  return { verbs, nonResourceURLs: urls };
 }
 
 const ruleFlags = [

@@ -277,7 +277,7 @@ const restart = changeCommand('restart', 'Restart a resource', 'restarted', ['De
 
 export const rolloutCommand: Command = {
   name: 'rollout',
-  helps: 'refuses',
+  helpOnStdout: 'exit 1',
   use: 'rollout SUBCOMMAND [options]',
   short: 'Manage the rollout of a resource',
   long:

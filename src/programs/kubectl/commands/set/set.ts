@@ -2,6 +2,7 @@
 import { createStrategicPatch } from '../../../../api/meta/patch/strategic.ts';
 import type { JsonObject } from '../../../../api/meta/patch/values.ts';
 import { parseQuantity } from '../../../../api/meta/quantity.ts';
+import { missingResource } from '../../builder.ts';
 import { recordFlag, type Command } from '../../command.ts';
 import { CommandError, throwAll } from '../../errors.ts';
 import { flag } from '../../flags.ts';
@@ -29,11 +30,11 @@ const image: Command = {
   *run(k, flags) {
     const { resources, changes } = { resources: flags.args.filter((arg) => !isPair(arg)), changes: flags.args.filter(isPair) };
     const errors: string[] = [];
-    if (resources.length < 1 && !filesGiven(k)) errors.push(missingText);
+    if (resources.length < 1 && !filesGiven(k)) errors.push(missingResource);
     if (changes.length === 0) errors.push('at least one image update is required');
     else if (changes.filter((change) => change.startsWith('*=')).length > 0 && changes.length > 1)
       errors.push('all containers are already specified by *, but saw more than one container_name=container_image pairs');
-    if (errors.length > 0 && resources.length < 1) throw new CommandError(missingText);
+    if (errors.length > 0 && resources.length < 1) throw new CommandError(missingResource);
     const pairs = changes.map((change) => {
       const equals = change.indexOf('=');
       if (equals <= 0) throw new CommandError(`invalid image expression ${quote(change)}: expected container=image`);
@@ -63,10 +64,6 @@ const image: Command = {
   },
 };
 
-const missingText =
-  'You must provide one or more resources by argument or filename.\nExample resource specifications include:\n' +
-  "   '-f rsrc.yaml'\n   '--filename=rsrc.json'\n   '<resource> <name>'\n   '<resource>'";
-
 const resources: Command = {
   name: 'resources',
   use: 'set resources (-f FILENAME | TYPE NAME) ([--limits=LIMITS & --requests=REQUESTS] [options]',
@@ -82,7 +79,7 @@ const resources: Command = {
     flag.string('requests', 'The resource requirement requests for this container.'),
   ],
   *run(k, flags) {
-    if (flags.args.length === 0 && !filesGiven(k)) throw new CommandError(missingText);
+    if (flags.args.length === 0 && !filesGiven(k)) throw new CommandError(missingResource);
     if (flags.string('limits') === '' && flags.string('requests') === '')
       throw new CommandError('you must specify an update to requests or limits (in the form of --requests/--limits)');
     const limits = parseList(flags.string('limits'));
@@ -210,7 +207,7 @@ const subject: Command = {
       ...flags.list('group').map((name) => ({ apiGroup: rbac, kind: 'Group', name })),
       ...flags.list('serviceaccount').map(serviceAccountSubject),
     ];
-    if (flags.args.length === 0 && !filesGiven(k)) throw new CommandError(missingText);
+    if (flags.args.length === 0 && !filesGiven(k)) throw new CommandError(missingResource);
     if (wanted.length === 0) throw new CommandError('you must specify at least one value of user, group or serviceaccount');
     const dryRun = dryRunOf(k);
     const printer = new ResultPrinter(k);

@@ -7,14 +7,14 @@ import type { PodWorker } from './pod-worker.ts';
 import { RuntimeFailure } from './runtime-client.ts';
 import { systemMemoryBytes } from './usage.ts';
 
-export interface Sample {
+export interface ContainerUsage {
   readonly worker: PodWorker;
   readonly container: ContainerStatus;
   readonly cpuMs: number;
   readonly memoryBytes: number;
 }
 
-export function* samples(kubelet: Kubelet): Task<readonly Sample[]> {
+export function* fetchContainerUsage(kubelet: Kubelet): Task<readonly ContainerUsage[]> {
   let stats: readonly { readonly id: string; readonly cpuMs: number; readonly memoryBytes: number }[] = [];
   try {
     stats = (yield* kubelet.runtime.call('RuntimeService/ListContainerStats', {})).stats;
@@ -22,7 +22,7 @@ export function* samples(kubelet: Kubelet): Task<readonly Sample[]> {
     if (!(error instanceof RuntimeFailure)) throw error;
   }
   const byId = new Map(stats.map((each) => [each.id, each]));
-  const found: Sample[] = [];
+  const found: ContainerUsage[] = [];
   for (const worker of kubelet.workers.values()) {
     for (const container of kubelet.runtime.pod(worker.uid).containers) {
       const stat = byId.get(container.id);
@@ -33,7 +33,7 @@ export function* samples(kubelet: Kubelet): Task<readonly Sample[]> {
 }
 
 export function* summary(kubelet: Kubelet): Task<object> {
-  const all = yield* samples(kubelet);
+  const all = yield* fetchContainerUsage(kubelet);
   const time = formatTime(kubelet.host.clock.wallMs());
   const figures = (cpuMs: number, memoryBytes: number): object => ({
     cpu: { time, usageCoreNanoSeconds: Math.round(cpuMs * 1e6) },
@@ -56,7 +56,7 @@ export function* summary(kubelet: Kubelet): Task<object> {
 }
 
 /** The usage of all containers plus the system. */
-export function nodeUsage(all: readonly Sample[]): { readonly cpuMs: number; readonly memoryBytes: number } {
+export function nodeUsage(all: readonly ContainerUsage[]): { readonly cpuMs: number; readonly memoryBytes: number } {
   return {
     cpuMs: all.reduce((sum, each) => sum + each.cpuMs, 0),
     memoryBytes: systemMemoryBytes + all.reduce((sum, each) => sum + each.memoryBytes, 0),
