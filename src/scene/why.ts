@@ -53,6 +53,14 @@ export function why(trace: TraceStore, of: EventId): readonly WhyStep[] {
   return stepsOf(trace, [...chainOf(trace, of)].reverse());
 }
 
+/** Events that explain nothing about what follows them, such as the 404 of a client that checks whether an object exists. */
+function isIncidental(data: TracedEvent): boolean {
+  if (data.type === 'apiserver.refused') return data.code === 404;
+  if (data.type === 'process.exited') return data.code === 0;
+  if (data.type === 'kubelet.status') return data.phase === 'Pending';
+  return insideRequest.has(data.type);
+}
+
 /** The events of a chain that are worth telling, oldest first. */
 export function stepsOf(trace: TraceStore, chain: readonly EventId[]): readonly WhyStep[] {
   const steps: WhyStep[] = [];
@@ -64,15 +72,12 @@ export function stepsOf(trace: TraceStore, chain: readonly EventId[]): readonly 
     if (event === undefined) continue;
     const data = event.data as TracedEvent;
     if (data.type === 'apiserver.authenticated') user = data.user;
-    // A lease is what lets a controller work at all, and a 404 is a client's first look: neither explains this change.
+    // How a controller became the leader does not explain this change, so the explanation starts after it.
     if (data.type.startsWith('lease.') && !isLast) {
       steps.length = 0;
       continue;
     }
-    if (data.type === 'apiserver.refused' && data.code === 404 && !isLast) continue;
-    if (insideRequest.has(data.type) && !isLast) continue;
-    if (data.type === 'process.exited' && data.code === 0 && !isLast) continue;
-    if (data.type === 'kubelet.status' && data.phase === 'Pending' && !isLast) continue;
+    if (isIncidental(data) && !isLast) continue;
     const description = describeStep(event, user);
     if (description === undefined) continue;
     const last = steps.at(-1);
@@ -87,7 +92,7 @@ export function stepsOf(trace: TraceStore, chain: readonly EventId[]): readonly 
   return steps;
 }
 
-function writing(user: string, key: string, change: 'create' | 'update' | 'delete'): Sentence | undefined {
+function describeWrite(user: string, key: string, change: 'create' | 'update' | 'delete'): Sentence | undefined {
   const { kind, name, resource } = objectOfKey(key);
   if (resource === 'events' || resource === 'leases') return undefined;
   const who = displayNameOf(user);
@@ -97,10 +102,10 @@ function writing(user: string, key: string, change: 'create' | 'update' | 'delet
 /** A write is told as the action of the `user` who requested it. */
 function describeStep(event: TraceEvent, user: string): Sentence | undefined {
   const data = event.data as TracedEvent;
-  if (data.type === 'apiserver.stored') return writing(user, data.key, data.change);
+  if (data.type === 'apiserver.stored') return describeWrite(user, data.key, data.change);
   if (data.type !== 'etcd.revision') return describeEvent(event)?.sentence;
   const change = data.changes[0];
   if (change === undefined) return undefined;
   const write = change.prev === null ? 'create' : 'update';
-  return writing(user, change.key, change.value === null ? 'delete' : write);
+  return describeWrite(user, change.key, change.value === null ? 'delete' : write);
 }

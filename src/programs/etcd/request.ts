@@ -46,7 +46,7 @@ export interface MemberChange {
   readonly member: EtcdMember;
 }
 
-/** The key that a request is about, for showing. */
+/** The key that a request is about, for the trace. */
 export function keyOf(request: Request): string | undefined {
   switch (request.kind) {
     case 'put':
@@ -81,8 +81,8 @@ export function isReadOnly(txn: TxnRequest): boolean {
 
 /** Whether every read of a read-only transaction may be answered without asking the leader. */
 export function isSerializable(txn: TxnRequest): boolean {
-  const fine = (op: RequestOp): boolean => ('range' in op ? op.range.serializable === true : 'txn' in op && isSerializable(op.txn));
-  return txn.success.every(fine) && txn.failure.every(fine);
+  const serializable = (op: RequestOp): boolean => ('range' in op ? op.range.serializable === true : 'txn' in op && isSerializable(op.txn));
+  return txn.success.every(serializable) && txn.failure.every(serializable);
 }
 
 // ---------------------------------------------------------------- checks before a request is proposed

@@ -38,18 +38,18 @@ export class Readiness {
   private note(key: string, value: StoredObject | null): void {
     if (key.startsWith('/registry/minions/')) {
       const name = key.slice('/registry/minions/'.length);
-      if (isTrue(value, 'Ready')) this.waitingNodes.delete(name);
+      if (hasCondition(value, 'Ready')) this.waitingNodes.delete(name);
     } else if (key.startsWith('/registry/leases/kube-system/kube-') && (value?.spec?.holderIdentity ?? '') !== '') this.seen.add(key);
     else if (key === '/registry/serviceaccounts/default/default') this.seen.add(key);
     else if (key.startsWith('/registry/pods/kube-system/')) {
       if (value === null) this.pods.delete(key);
-      else this.pods.set(key, isTrue(value, 'Ready'));
+      else this.pods.set(key, hasCondition(value, 'Ready'));
     }
   }
 
   get up(): boolean {
     if (this.waitingNodes.size > 0) return false;
-    for (const key of needed) if (!this.seen.has(key)) return false;
+    for (const key of requiredKeys) if (!this.seen.has(key)) return false;
     if (!this.addons) return true;
     let dns = 0;
     for (const [key, ready] of this.pods) {
@@ -61,18 +61,18 @@ export class Readiness {
 
   describe(): string {
     const waiting = [...this.waitingNodes].map((name) => `node ${name}`);
-    for (const key of needed) if (!this.seen.has(key)) waiting.push(key);
+    for (const key of requiredKeys) if (!this.seen.has(key)) waiting.push(key);
     for (const [key, ready] of this.pods) if (!ready) waiting.push(key);
     return `waiting for ${waiting.slice(0, 10).join(', ')}${waiting.length > 10 ? ` and ${waiting.length - 10} more` : ''}`;
   }
 }
 
-const needed = [
+const requiredKeys = [
   '/registry/leases/kube-system/kube-controller-manager',
   '/registry/leases/kube-system/kube-scheduler',
   '/registry/serviceaccounts/default/default',
 ];
 
-function isTrue(value: StoredObject | null, type: string): boolean {
+function hasCondition(value: StoredObject | null, type: string): boolean {
   return value?.status?.conditions?.some((condition) => condition.type === type && condition.status === 'True') === true;
 }
