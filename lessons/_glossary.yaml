@@ -277,3 +277,18 @@
   means:
     en: Replaces one text with another.
     ko: 글자를 찾아서 바꾸는 명령이에요.
+- en: NetworkPolicy
+  ko: 네트워크폴리시
+  means:
+    en: A firewall rule for pods.
+    ko: 파드의 방화벽 규칙이에요.
+- en: kube-system
+  ko: kube-system
+  means:
+    en: The namespace of the cluster's own programs.
+    ko: 클러스터의 구성 요소가 있는 네임스페이스예요.
+- en: ImagePullBackOff
+  ko: ImagePullBackOff
+  means:
+    en: The node could not download the image, and waits before it tries again.
+    ko: 이미지를 받지 못해서 다시 시도하려고 기다리는 상태예요.

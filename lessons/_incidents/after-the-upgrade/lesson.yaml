@@ -32,6 +32,7 @@ steps:
     hints:
       - {after: 120s, id: h1}
       - {after: 240s, id: h2}
+      - {after: 360s, id: h3}
     solution:
       - run: "kubectl patch daemonset calico-node -n kube-system -p '{\"spec\":{\"template\":{\"spec\":{\"nodeSelector\":{\"node-role.kubernetes.io/node\":null}}}}}'"
       - wait: 120s

@@ -23,6 +23,7 @@ steps:
     hints:
       - {after: 120s, id: h1}
       - {after: 240s, id: h2}
+      - {after: 360s, id: h3}
     solution:
       - run: echo web >> apps.txt
       - wait: 120s

@@ -24,6 +24,7 @@ steps:
     hints:
       - {after: 120s, id: h1}
       - {after: 240s, id: h2}
+      - {after: 360s, id: h3}
     solution:
       - run: kubectl delete lease kube-controller-manager -n kube-system
       - wait: 120s

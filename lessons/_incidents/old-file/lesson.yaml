@@ -23,6 +23,7 @@ steps:
     hints:
       - {after: 120s, id: h1}
       - {after: 240s, id: h2}
+      - {after: 360s, id: h3}
     solution:
       - run: "sed -i 's|extensions/v1beta1|apps/v1|; s|replicas: 3|replicas: 3\\n  selector: {matchLabels: {app: web}}|' web.yaml && kubectl apply -f web.yaml"
       - wait: 90s

@@ -25,6 +25,7 @@ steps:
     hints:
       - {after: 120s, id: h1}
       - {after: 240s, id: h2}
+      - {after: 360s, id: h3}
     solution:
       - run: "sed -i 's/cache 6379/localhost 80/' web.yaml && kubectl apply -f web.yaml"
       - wait: 90s

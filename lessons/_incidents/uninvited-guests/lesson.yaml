@@ -27,6 +27,7 @@ steps:
     hints:
       - {after: 120s, id: h1}
       - {after: 240s, id: h2}
+      - {after: 360s, id: h3}
     solution:
       - run: kubectl delete clusterrolebinding dashboard
       - wait: 1s

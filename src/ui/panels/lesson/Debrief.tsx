@@ -32,19 +32,19 @@ export function Debrief({ id, incident, prose }: { readonly id: string; readonly
   const name = day === undefined ? `“${prose.title}”` : dates.format(day * dayMs);
   return (
     <>
-      <section className={css.next}>
-        <h3>{t('onCall.real')}</h3>
-        <p>
-          <Inlines inlines={prose.end.texts['real']} />
-        </p>
-        <small className={css.soft}>{incident.source}</small>
-      </section>
       <section className={shelf.copy}>
         <h3>{t(isShared === true ? 'onCall.theirs' : 'onCall.yours')}</h3>
         <p className={css.seen} data-result>
           {result}
         </p>
         <Timeline milestones={milestones} />
+      </section>
+      <section className={css.next}>
+        <h3>{t('onCall.real')}</h3>
+        <p>
+          <Inlines inlines={prose.end.texts['real']} />
+        </p>
+        <small className={css.soft}>{incident.source}</small>
       </section>
       {isShared !== true && !isForeign && (
         <>

@@ -14,6 +14,7 @@ export function Printed() {
   const text = useTerminal(() => lastOutput(after));
   const isBusy = useTerminal((state) => Object.values(state.busy).includes(true));
   const lines = useTerminal((state) => state.history.length);
+  const line = useTerminal((state) => state.history.at(-1));
   const box = useRef<HTMLDivElement>(null);
   const isShown = text !== undefined && (text !== '' || isBusy);
   // A finished step keeps its explanation in view instead.
@@ -26,6 +27,9 @@ export function Printed() {
   const isTable = /^[A-Z][A-Z -]+ {2}[A-Z]/m.test(text);
   return (
     <div className={css.printed} ref={box} data-printed>
+      <code className={css.line} title={line}>
+        $ {line}
+      </code>
       <pre tabIndex={0} data-table={isTable}>
         <AnsiText text={text === '' ? t('noOutputYet') : text} />
       </pre>

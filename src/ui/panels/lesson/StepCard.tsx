@@ -67,6 +67,13 @@ export function StepCard({ lesson, prose }: { readonly lesson: Lesson; readonly 
                 {t('onCall.begin')} <Inlines inlines={[{ kind: 'run', line: 'kubectl get pods' }]} />
               </p>
             )}
+            {hintsOf(step.step)
+              .slice(0, step.checks.some(({ state }) => state === 'red') ? hints : 0)
+              .map((hint) => (
+                <p key={hint.id} className={css.hint} ref={scrollTo} data-hint-text>
+                  {hint.id === '' ? t(canSkip ? 'hintWait' : 'hintAct') : <Inlines inlines={section.texts[hint.id]} />}
+                </p>
+              ))}
             <Printed />
             {step.checks.length > 0 && isSecret !== true && <Goals state={step} texts={section.texts} />}
             <div className={css.outcome} ref={outcome}>
@@ -78,20 +85,13 @@ export function StepCard({ lesson, prose }: { readonly lesson: Lesson; readonly 
               {guess !== undefined && <GuessBox guess={guess} prose={prose} />}
               {step.done && step.step.pause && <p className={css.soft}>{t('paused')}</p>}
             </div>
-            {hintsOf(step.step)
-              .slice(0, step.checks.some(({ state }) => state === 'red') ? hints : 0)
-              .map((hint) => (
-                <p key={hint.id} className={css.hint} ref={scrollTo} data-hint-text>
-                  {hint.id === '' ? t(canSkip ? 'hintWait' : 'hintAct') : <Inlines inlines={section.texts[hint.id]} />}
-                </p>
-              ))}
             <Obstacles />
             <Terms
               blocks={[...(index === 0 ? prose.intro : []), ...section.blocks]}
               texts={
                 isDone && step.step.ask === undefined
                   ? Object.values(section.texts)
-                  : (step.step.ask?.options ?? []).map((id) => section.texts[id])
+                  : (step.step.ask?.options ?? step.step.hints.slice(0, hints).map(({ id }) => id)).map((id) => section.texts[id])
               }
             />
           </>
