@@ -38,6 +38,9 @@ export class SceneStore {
   get(id: string): SceneRecord | undefined {
     return this.live.get(id);
   }
+  get recordCount(): number {
+    return this.live.size;
+  }
   records(): Iterable<SceneRecord> {
     return this.live.values();
   }

@@ -10,6 +10,8 @@ import type { Flight, Frame, FromSession } from './protocol.ts';
 const frameMs = 15;
 /** The same while the simulation cannot keep up: fewer frames leave it more time. */
 const busyFrameMs = 200;
+/** The page copies its tables for every frame, so a very large scene gets fewer still. */
+const busyFrameMsPerRecord = 0.02;
 const maxFlightsPerFrame = 120;
 const noFlights: readonly Flight[] = [];
 
@@ -49,7 +51,8 @@ export class Frames {
     if (live === undefined || !player.isDirty) return;
     const now = this.realMs();
     const sinceMs = now - this.lastRealMs;
-    if (!isUrgent && sinceMs < (player.isPlaying && player.isBehind ? busyFrameMs : frameMs)) return;
+    const busyMs = Math.max(busyFrameMs, live.scene.store.recordCount * busyFrameMsPerRecord);
+    if (!isUrgent && sinceMs < (player.isPlaying && player.isBehind ? busyMs : frameMs)) return;
     player.isDirty = false;
     const { store } = live.scene;
     const diff: SceneDiff = player.isPast ? store.moveTo(player.shownMs) : store.moveToEnd();
@@ -87,7 +90,7 @@ export class Frames {
     const { isPlaying, shownMs } = this.player;
     const moved = shownMs - this.lastShownMs;
     this.lastShownMs = shownMs;
-    if (!isPlaying || moved < 0 || !Number.isFinite(sinceMs) || sinceMs <= 0 || sinceMs > 1000) {
+    if (!isPlaying || moved < 0 || !Number.isFinite(sinceMs) || sinceMs <= 0 || sinceMs > 5000) {
       if (!isPlaying) this.actualSpeed = 0;
       return;
     }

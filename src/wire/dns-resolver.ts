@@ -1,5 +1,6 @@
 // The stub resolver of every program: /etc/hosts, then the name servers of /etc/resolv.conf, with search domains, ndots, time-outs and
 // retries.
+import { memoize } from '../api/meta/memoize.ts';
 import type { Host } from '../kernel/host.ts';
 import type { Task } from '../kernel/task.ts';
 import type { DnsAnswer, DnsQuery } from './dns.ts';
@@ -52,14 +53,18 @@ export function parseResolvConf(text: string): ResolverConfig {
 
 /** Addresses that a hosts file gives to `name`. */
 export function findInHosts(text: string, name: string): readonly string[] {
-  const found: string[] = [];
-  const wanted = name.toLowerCase();
-  for (const line of text.split('\n')) {
-    const [address, ...names] = line.replace(/#.*$/, '').trim().split(/\s+/);
-    if (address !== undefined && address !== '' && names.some((each) => each.toLowerCase() === wanted)) found.push(address);
-  }
-  return found;
+  return parseHosts(text).get(name.toLowerCase()) ?? [];
 }
+
+/** Addresses by lower-case name. All nodes have the same file, which lists every machine. */
+const parseHosts = memoize((text: string): ReadonlyMap<string, readonly string[]> => {
+  const addresses = new Map<string, readonly string[]>();
+  for (const line of text.split('\n')) {
+    const [address = '', ...names] = line.replace(/#.*$/, '').trim().split(/\s+/);
+    for (const name of new Set(names.map((each) => each.toLowerCase()))) addresses.set(name, [...(addresses.get(name) ?? []), address]);
+  }
+  return addresses;
+});
 
 /** The full names to ask for, in order. */
 export function computeCandidates(name: string, config: ResolverConfig): readonly string[] {

@@ -251,7 +251,7 @@ function Picture({ quiet = false, clear = nothingCovered, scale = 1 }: CanvasPro
             if (event !== null) keepCamera(x, y, near);
           }}
           minZoom={0.12}
-          maxZoom={layout.cells.length > 0 ? 12 : 3}
+          maxZoom={layout.cells.length > 0 ? 20 : 3}
           zoomOnScroll={embedOptions === undefined}
           preventScrolling={embedOptions === undefined}
           panOnDrag={!quiet && !layout.isPhone}

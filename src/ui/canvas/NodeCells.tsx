@@ -27,9 +27,10 @@ export const NodeCells = memo(function NodeCells() {
   const spoken = useScene((state) => (lit === undefined ? '' : [...litMachines(lit, state)].join(' ')));
   const marked = new Set([...spoken.split(' '), ...useView((view) => view.chosenMachines)]);
   const selected = useView((view) => view.selected);
+  const zoom = useView((view) => view.camera?.zoom ?? 1);
   const words = new Map([...new Set(states)].map((state) => [state, t(`machine.${state}`)]));
   return (
-    <div className={css.pods}>
+    <div className={css.pods} style={{ '--zoom': zoom } as React.CSSProperties}>
       {cells.map((box, at) => (
         <Cell
           key={box.name}

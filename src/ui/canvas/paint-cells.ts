@@ -10,7 +10,7 @@ import { slotRect, type PodGrid } from './pod-grid.ts';
 import { slotsOf } from './PodTiles.tsx';
 
 /** From this height on the screen, in px, a cell has room for its name. */
-export const detailedHeight = 42;
+export const detailedHeight = 40;
 /** The share of a cell's height that its name takes. */
 const nameShare = 0.34;
 const grounds: Readonly<Record<NodeState, string>> = { ready: 'raised', notReady: 'bad', off: 'text-soft', noNode: 'line' };

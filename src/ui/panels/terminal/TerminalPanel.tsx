@@ -83,7 +83,8 @@ function Machines() {
       .map((one) => one.name)
       .join(' '),
   );
-  const names = key === '' ? [] : key.split(' ');
+  // In a large cluster, `ssh` reaches the machines that have no button.
+  const names = key.split(' ').filter((name, at) => at < 30 || name === machine);
   if (names.length < 2) return null;
   return (
     <div className={css.machines} role="group" aria-label={t('terminal.machine')}>
