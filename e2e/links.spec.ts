@@ -74,7 +74,7 @@ test('a link in the address of the open page opens there; one that cannot be ope
   await follow({ run, momentMs: 1e12 });
   await expect(told('too-late', { days: 11_574, most: 7 })).toBeVisible();
   await follow({ run: { ...run, nodes: 5000 } });
-  await expect(told('too-many-nodes', { nodes: 5000, most: 200 })).toBeVisible();
+  await expect(told('too-many-nodes', { nodes: 5000, most: 1000 })).toBeVisible();
   await follow({ run: { ...run, inputs: [{ atMs: 1, command: { do: 'power', machine: 'nowhere', on: false } }] } });
   await expect(told('no-machine', { machine: 'nowhere' })).toBeVisible();
   await terrarium.up();
