@@ -6,6 +6,7 @@ const port = Number(process.env['E2E_PORT'] ?? 4199);
 
 export default defineConfig({
   testDir: 'e2e',
+  testIgnore: 'engines.spec.ts',
   outputDir: 'test-results',
   timeout: 120_000,
   expect: { timeout: 20_000 },
@@ -36,6 +37,7 @@ export default defineConfig({
     { name: 'desktop-ko', use: { viewport: { width: 1440, height: 900 }, locale: 'ko-KR' } },
     { name: 'phone-en', use: { viewport: { width: 390, height: 844 }, locale: 'en-US', hasTouch: true, isMobile: true } },
     { name: 'phone-ko', use: { viewport: { width: 390, height: 844 }, locale: 'ko-KR', hasTouch: true, isMobile: true } },
+    ...['firefox', 'webkit'].map((name) => ({ name, testMatch: 'engines.spec.ts', testIgnore: [], timeout: 300_000 })),
   ],
   webServer: {
     command: `node scripts/run.mjs scripts/serve-static.ts --port ${port}`,

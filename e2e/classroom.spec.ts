@@ -4,10 +4,44 @@ import { once } from 'node:events';
 import { appendFileSync, cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, onlyOn, test } from './page.ts';
+import { expect, onlyOn, test, type Terrarium } from './page.ts';
 
 onlyOn('desktop-en');
 test.use({ serviceWorkers: 'allow' });
+
+const addressOf = async ({ stdout }: { stdout: NodeJS.ReadableStream }) => /http\S+/.exec(String(await once(stdout, 'data')))?.[0];
+
+async function openDialog(terrarium: Terrarium): Promise<void> {
+  await terrarium.page.locator('[data-more]').click();
+  await terrarium.page.getByRole('menuitem', { name: terrarium.t('panels:class.title') }).click();
+}
+
+test("after one visit a teacher's link opens offline, and a handed-in file is listed", async ({ terrarium }) => {
+  const { page } = terrarium;
+  const server = spawn('node', ['dist/serve.mjs', '--port', '0', '--host', '127.0.0.1']);
+  const url = await addressOf(server);
+  try {
+    // The page itself waits some seconds before it registers; the long test covers that.
+    await page.goto(`${url}favicon.svg`);
+    await page.evaluate(async () => {
+      await navigator.serviceWorker.register('sw.js');
+      await navigator.serviceWorker.ready;
+    });
+  } finally {
+    server.kill();
+  }
+  await page.goto(`${url}?lesson=declare&hide=course`);
+  await expect(page.locator('[data-lesson-phase="running"]')).toBeVisible({ timeout: 60_000 });
+  await expect(page.locator('[data-lessons]')).toHaveCSS('display', 'none');
+
+  await openDialog(terrarium);
+  await page.getByRole('textbox', { name: 'Name' }).fill('민지 <b>');
+  const [download] = await Promise.all([page.waitForEvent('download'), terrarium.press('panels:class.save')]);
+  await page.getByRole('tab', { name: terrarium.t('panels:class.collect') }).click();
+  await page.getByLabel(terrarium.t('panels:class.open')).setInputFiles([await download.path(), 'public/icon.png']);
+  await expect(page.getByRole('row', { name: '민지 <b>' })).toBeVisible();
+  await expect(page.getByText(terrarium.t('panels:class.damaged', { links: 1 }))).toBeVisible();
+});
 
 test("a teacher's link works offline, and progress can be handed in @long", async ({ terrarium }) => {
   const { page } = terrarium;
@@ -15,13 +49,9 @@ test("a teacher's link works offline, and progress can be handed in @long", asyn
   cpSync('dist', join(stick, 'course'), { recursive: true });
   cpSync('dist/serve.mjs', join(stick, 'serve.mjs'));
   const server = spawn('node', [join(stick, 'serve.mjs'), '--port', '0', '--host', '127.0.0.1']);
-  const openDialog = async () => {
-    await page.locator('[data-more]').click();
-    await page.getByRole('menuitem', { name: terrarium.t('panels:class.title') }).click();
-  };
   try {
-    await page.goto(`${/http\S+/.exec(String(await once(server.stdout, 'data')))?.[0]}course/`);
-    await openDialog();
+    await page.goto(`${await addressOf(server)}course/`);
+    await openDialog(terrarium);
     await expect(page.locator('[data-offline="true"]')).toBeVisible({ timeout: 90_000 });
     appendFileSync(join(stick, 'course/sw.js'), '\n// a newer build');
     await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
@@ -32,7 +62,21 @@ test("a teacher's link works offline, and progress can be handed in @long", asyn
     rmSync(stick, { recursive: true });
   }
 
-  await openDialog();
+  // From the first step to the last, after a reload without a server.
+  await page.evaluate(() => history.replaceState(null, '', '?lesson=declare'));
+  await page.reload();
+  await expect(page.locator('[data-lesson-phase] i:nth-child(1)[data-current="true"]')).toBeVisible({ timeout: 60_000 });
+  const card = page.locator('[data-lesson-phase]');
+  await expect(async () => {
+    for (const name of ['next', 'show-me', 'option']) {
+      const button = card.locator(`[data-${name}]:enabled`).first();
+      if (await button.isVisible()) await button.click({ timeout: 5000 });
+    }
+    expect(await card.getAttribute('data-lesson-phase')).toBe('finished');
+  }).toPass({ timeout: 90_000 });
+
+  await openDialog(terrarium);
+  await page.getByRole('tab', { name: terrarium.t('panels:class.assign') }).click();
   await page.getByRole('combobox', { name: 'Lesson' }).selectOption('declare');
   await page.getByRole('combobox', { name: terrarium.t('panels:class.step') }).selectOption('3');
   await page.getByLabel(terrarium.t('panels:class.hide.course')).check();
@@ -43,16 +87,7 @@ test("a teacher's link works offline, and progress can be handed in @long", asyn
   await page.locator('[data-drawer="yaml"] textarea').click();
   await expect(page.locator('.monaco-editor').first()).toBeVisible({ timeout: 60_000 });
 
-  const card = page.locator('[data-lesson-phase]');
-  await expect(async () => {
-    for (const name of ['next', 'show-me', 'option']) {
-      const button = card.locator(`[data-${name}]:enabled`).first();
-      if (await button.isVisible()) await button.click({ timeout: 5000 });
-    }
-    expect(await card.getAttribute('data-lesson-phase')).toBe('finished');
-  }).toPass({ timeout: 90_000 });
-
-  await openDialog();
+  await openDialog(terrarium);
   await page.getByRole('textbox', { name: 'Name' }).fill('민지 <b>');
   await page.goto(await page.locator('[data-share-text="report"]').inputValue());
   await expect(page.getByRole('row', { name: /민지 <b> Done/ })).toBeVisible();

@@ -1,10 +1,16 @@
 // Share's pictures are valid images, and each reopens its run when dropped on the page.
 import { readFileSync } from 'node:fs';
-import { expect, onlyOn, test } from './page.ts';
+import { expect, onlyOn, test, type Terrarium } from './page.ts';
 
 onlyOn('desktop-en');
 
-test('a story is saved as PNG, animated SVG and GIF, and reopens from them @long', async ({ terrarium }) => {
+const types = { png: 'png', svg: 'svg+xml', animated: 'svg+xml', gif: 'gif' };
+
+test('a moment is saved as PNG, and reopens from it', ({ terrarium }) => saveAndReopen(terrarium, ['png']));
+test('a story is saved in every format, and reopens from each @long', ({ terrarium }) =>
+  saveAndReopen(terrarium, ['png', 'svg', 'animated', 'gif']));
+
+async function saveAndReopen(terrarium: Terrarium, formats: readonly (keyof typeof types)[]): Promise<void> {
   const { page } = terrarium;
   await terrarium.open('?story=worker-dies&step=2');
   const subtitle = page.locator('[data-subtitle]');
@@ -13,14 +19,19 @@ test('a story is saved as PNG, animated SVG and GIF, and reopens from them @long
   await page.getByRole('tab', { name: terrarium.t('panels:share.picture') }).click();
   const save = async (format: string) => {
     const [download] = await Promise.all([page.waitForEvent('download'), page.locator(`[data-save="${format}"]`).click()]);
-    return readFileSync(await download.path());
+    const path = test.info().outputPath(`${format}-${download.suggestedFilename()}`);
+    await download.saveAs(path);
+    return readFileSync(path);
   };
-  const files = { png: await save('png'), 'svg+xml': await save('animated'), gif: await save('gif') };
-  expect(files['svg+xml'].length).toBeLessThan(300_000);
-  expect(String(files['svg+xml'])).toMatch(/@keyframes.*>w2-k8s<.*NotReady/);
+  const files = new Map<keyof typeof types, Buffer>();
+  for (const format of formats) files.set(format, await save(format));
+  if (files.has('animated')) {
+    expect(files.get('animated')?.length).toBeLessThan(300_000);
+    expect(String(files.get('animated'))).toMatch(/@keyframes.*>w2-k8s<.*NotReady/);
+  }
 
   await terrarium.open('?preset=single');
-  for (const [type, bytes] of Object.entries(files)) {
+  for (const [type, bytes] of files) {
     const width = await page.evaluate(
       async (src) => {
         const image = Object.assign(new Image(), { src });
@@ -31,7 +42,7 @@ test('a story is saved as PNG, animated SVG and GIF, and reopens from them @long
         document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }));
         return image.width;
       },
-      `data:image/${type};base64,${bytes.toString('base64')}`,
+      `data:image/${types[type]};base64,${bytes.toString('base64')}`,
     );
     expect(width).toBe(type === 'png' ? 1400 : 700);
     await expect(subtitle).toHaveAttribute('data-at', '2', { timeout: 60_000 });
@@ -39,4 +50,4 @@ test('a story is saved as PNG, animated SVG and GIF, and reopens from them @long
     await terrarium.leaveStory();
     await expect(subtitle).toHaveCount(0);
   }
-});
+}
