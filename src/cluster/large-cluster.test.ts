@@ -10,12 +10,17 @@ it('5,000 nodes have distinct addresses, and each gets a /24', () => {
   expect(1 << (24 - Number(podCidr.split('/')[1]))).toBeGreaterThan(5003);
 });
 
-it.runIf(process.env['LONG_TESTS'] === '1')('pods reach each other through the router (only in test:long)', () => {
-  const { sh, ask, pass, world } = laptopOf(createCluster('default', { seed: 1, nodes: 101 }).world);
+it.runIf(process.env['LONG_TESTS'] === '1').each([
+  ['default', 'w7-k8s', 'w101-k8s'],
+  ['conformance', 'node-7', 'node-101'],
+] as const)('%s: pods reach each other through the router (only in test:long)', (preset, w7, w101) => {
+  const { sh, ask, pass, world } = laptopOf(createCluster(preset, { seed: 1, nodes: 101 }).world);
   pass(20);
-  for (const node of ['w7', 'w101']) sh(`kubectl run ${node} --image=nginx --port=80 --overrides='{"spec":{"nodeName":"${node}-k8s"}}'`);
+  const image = 'registry.k8s.io/e2e-test-images/agnhost:2.53';
+  for (const [pod, node] of Object.entries({ w7, w101 }))
+    sh(`kubectl run ${pod} --image=${image} --port=8080 --overrides='{"spec":{"nodeName":"${node}"}}' -- netexec`);
   sh('kubectl expose pod w7; kubectl wait --for=condition=Ready pods --all; sleep 2');
-  expect(sh('kubectl exec w101 -- curl -s w7')).toContain('Welcome');
+  expect(sh('kubectl exec w101 -- curl -s w7:8080/hostname')).toBe('w7');
   world.machine('router').powerOff();
   expect(ask('kubectl exec w101 -- curl -sS -m 1 $(kubectl get pod w7 -o jsonpath={.status.podIP})')).toMatch(/curl: \(28\)/);
 });

@@ -104,12 +104,14 @@ const hasNetworkUnits = (topology: Topology): boolean => !topology.addons && top
 
 export function networkUnits(topology: Topology, plan: MachinePlan) {
   if (!hasNetworkUnits(topology)) return [];
+  const { podRouter, podCidr } = topology;
+  const env: Record<string, string> = podRouter === undefined ? {} : { POD_ROUTER: podRouter, CALICO_IPV4POOL_CIDR: podCidr };
   return [
     {
       program: 'kube-proxy',
       args: [`--kubeconfig=${proxyKubeconfigPath}`, `--hostname-override=${plan.name}`, `--cluster-cidr=${topology.podCidr}`],
     },
-    { program: 'calico-node', args: [`--kubeconfig=${proxyKubeconfigPath}`] },
+    { program: 'calico-node', args: [`--kubeconfig=${proxyKubeconfigPath}`], env },
     ...(plan.role === 'master' ? [{ program: 'coredns', args: ['-conf', corefilePath] }] : []),
   ];
 }

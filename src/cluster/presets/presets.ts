@@ -101,7 +101,6 @@ export function shapedTopology(preset: string, shape: ClusterShape): Topology {
   const nodes = workers(shape.workers, (n) => `w${n}-k8s`, 4, 8).map((plan) => ({ ...plan, ...shape.workerPlans?.[plan.slot] }));
   const behind = [...control, ...members, ...nodes].map(zoned);
   const isLarge = shape.workers > maxMeshNodes;
-  const router = machine('traffic', 1, 'router', '192.168.1.1');
   const front = balancer[0] ?? (control[0] as MachinePlan);
   const topology: Topology = {
     ...common,
@@ -131,6 +130,8 @@ export function createTopology(what: PresetName | ClusterShape, options: PresetO
   return options.equipped === true && topology.addons ? { ...topology, equipped: true } : topology;
 }
 
+const router = machine('traffic', 1, 'router', '192.168.1.1');
+
 function plainTopology(preset: PresetName, options: PresetOptions): Topology {
   if (isProviderId(preset)) return cloudTopology(providers[preset], options.nodes ?? 3, { ...common, preset, machines: outside });
   if (preset === 'single') {
@@ -140,16 +141,17 @@ function plainTopology(preset: PresetName, options: PresetOptions): Topology {
   if (preset === 'conformance') {
     const master = machine('master', 0, 'control-plane', '192.168.1.10', 4, 8);
     const nodes = workers(options.nodes ?? 3, (n) => `node-${n}`, 1, 3.75);
+    const isLarge = nodes.length > maxMeshNodes;
     return {
       ...common,
       preset,
-      machines: [...outside, master, ...nodes],
+      machines: [...outside, ...(isLarge ? [router] : []), master, ...nodes],
       endpoint: `${master.address}:6443`,
       controlPlaneHasNodes: false,
       addons: false,
       instantRuntime: true,
       dnsAddress: master.address,
-      ...(nodes.length > maxMeshNodes ? { podCidr: largePodCidr } : {}),
+      ...(isLarge ? { podRouter: router.address, podCidr: largePodCidr } : {}),
     };
   }
   const shape = shapes[preset] as ClusterShape;
