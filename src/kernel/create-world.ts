@@ -4,7 +4,7 @@ import { hashText, HistoryHash } from './hash.ts';
 import type { Mailbox, Program, ProcessHandle, SpawnOptions, TraceData } from './host.ts';
 import { SimMachine } from './machine/machine.ts';
 import { SimMailbox } from './mailbox.ts';
-import { Fabric } from './network/fabric.ts';
+import { Fabric, messageCodes } from './network/fabric.ts';
 import { createRandom } from './random.ts';
 import { Runner } from './runner.ts';
 import type { InFlight, FaultRule, KernelEvent, Machine, MachineOptions, Place, TraceEvent, World, WorldOptions } from './world.ts';
@@ -148,7 +148,7 @@ export class SimWorld implements World {
     const cause = this.runner.cause;
     const id =
       data.type === 'net.message'
-        ? this.countEvent((data as { readonly lost: boolean }).lost ? 2 : 1)
+        ? this.countEvent((data as { readonly lost: boolean }).lost ? messageCodes.lost : messageCodes.delivered)
         : this.countEvent(this.typeHash(data.type));
     if (this.sink !== undefined) this.sink({ id, atMs: this.queue.nowMs, machine: place.machine, process: place.process, cause, data });
     this.runner.cause = id;

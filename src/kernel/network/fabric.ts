@@ -17,7 +17,14 @@ const ownerOf = (holder: SocketOwner): Pick<SocketStatus, 'pid' | 'process'> => 
   process: holder.place.process,
 });
 
-const synRetryMs = [1000, 3000, 7000, 15_000, 31_000];
+/** The two sockets of connection n have the ids 2n and 2n + 1. */
+const connectionIdOf = (socket: Socket) => socket.id >> 1;
+const peerIdOf = (socket: Socket) => socket.id ^ 1;
+/** A message enters the history's hash as one of these codes. */
+export const messageCodes = { delivered: 1, lost: 2 };
+
+/** The waits between the attempts of a dial. TCP doubles its timeout each time (RFC 6298). */
+const synRetryMs = [1000, 2000, 4000, 8000, 16_000, 32_000];
 const defaultDialTimeoutMs = 30_000;
 const localLatencyMs = 0.02;
 
@@ -33,6 +40,7 @@ export interface FabricWorld {
 export class Fabric implements SocketServices, RouteWorld {
   readonly runner: Runner;
   readonly faults = new Map<string, FaultRule>();
+  /** All open sockets, by id. */
   readonly ends = new Map<number, Socket>();
   latency: (from: string, to: string) => number;
   private readonly world: FabricWorld;
@@ -72,10 +80,10 @@ export class Fabric implements SocketServices, RouteWorld {
   }
 
   traceMessage(from: Socket, to: Socket, family: TrafficClass, note: string, body: unknown, arriveMs: number, lost: boolean): number {
-    if (!this.world.tracing) return this.world.countEvent(lost ? 2 : 1);
+    if (!this.world.tracing) return this.world.countEvent(lost ? messageCodes.lost : messageCodes.delivered);
     return this.world.emit(from.holder.place, {
       type: 'net.message',
-      connection: from.id >> 1,
+      connection: connectionIdOf(from),
       from: from.holder.place,
       to: to.holder.place,
       family,
@@ -89,10 +97,10 @@ export class Fabric implements SocketServices, RouteWorld {
   closed(end: Socket, error: NetworkErrorShape | undefined): void {
     if (!this.ends.delete(end.id)) return;
     (end.holder as SimProcess).ends.delete(end);
-    if (!this.ends.has(end.id ^ 1))
+    if (!this.ends.has(peerIdOf(end)))
       this.world.emit(end.holder.place, {
         type: 'net.closed',
-        connection: end.id >> 1,
+        connection: connectionIdOf(end),
         ...(error === undefined ? {} : { error: error.message }),
       });
   }
@@ -332,7 +340,10 @@ export class Fabric implements SocketServices, RouteWorld {
     return found.sort((a, b) => a.cause - b.cause);
   }
 
-  /** Loses or delays the message whose departure was event `id`; false when it is not on its way. */
+  /**
+   * Delays the message that left in event `id`, or drops it if `delayMs` is undefined. This also affects the messages behind it on its
+   * connection. Returns false if the message is no longer in flight.
+   */
   intercept(id: number, delayMs: number | undefined): boolean {
     const all: Delivery[] = [];
     for (const due of this.runner.queue.planned()) if (due instanceof Delivery) all.push(due);
