@@ -43,7 +43,7 @@ test('a kubectl outside works on the cluster in the tab, and the tab shows it', 
     expect((await kubectl(proxy, 'get', 'nodes')).code).not.toBe(0);
     await terrarium.page.goto(proxy.pageUrl);
     await expect(terrarium.page.locator('[data-api-proxy="joined"]')).toBeVisible();
-    expect(terrarium.page.url()).not.toContain('door=');
+    expect(terrarium.page.url()).not.toContain('proxy=');
     await terrarium.up();
     expect((await kubectl(proxy, 'get', 'nodes')).out).toContain('w3-k8s   Ready');
     expect(await kubectl(proxy, 'create', 'deployment', 'hello', '--image=nginx', '--replicas=2')).toEqual({
@@ -62,7 +62,7 @@ test('a kubectl outside works on the cluster in the tab, and the tab shows it', 
     const stolen = await terrarium.page.evaluate(
       () =>
         new Promise((resolve) => {
-          const socket = new WebSocket(`ws://${location.host}/door?door=guess`);
+          const socket = new WebSocket(`ws://${location.host}/proxy?proxy=guess`);
           socket.onopen = () => resolve('joined');
           socket.onerror = () => resolve('refused');
         }),

@@ -5,7 +5,9 @@ import type { Problem } from './problem.ts';
 export interface Lesson {
   readonly id: string;
   readonly minutes: number;
+  /** Ids of the lessons that this one builds on. */
   readonly needs: readonly string[];
+  /** The topics that it teaches. */
   readonly covers: readonly string[];
   /** Set for an on-call incident: its first step is the outage, and its end has a text `real`. */
   readonly incident: Incident | undefined;
@@ -103,13 +105,13 @@ export interface LessonCheck {
   readonly while: string | undefined;
   /** Must never be true; turns red for good once it was. */
   readonly never: boolean;
-  /** May turn red again; without it a check stays green once it was. */
+  /** The condition must keep holding. Without this, a check stays green once it was true. */
   readonly hold: boolean;
 }
 
 export type Comparison = { readonly op: '=' | '>=' | '<=' | '>' | '<' | '!='; readonly value: number };
 
-/** The kinds of checks. A lesson can only name one of these; it cannot bring code. */
+/** The kinds of checks; `word` is the check's key in the lesson's YAML. A lesson can only name one of these; it cannot bring code. */
 export type CheckBody =
   /** A Deployment has this many ready replicas. */
   | { readonly word: 'ready'; readonly deployment: string; readonly namespace: string; readonly count: Comparison }
@@ -118,6 +120,7 @@ export type CheckBody =
       readonly word: 'pods';
       readonly namespace: string;
       readonly selector: Readonly<Record<string, string>>;
+      /** A pod's state as the picture draws it, e.g. `ready` or `failing`. */
       readonly mark: string;
       readonly node: string;
       readonly notNode: string;
@@ -128,7 +131,7 @@ export type CheckBody =
       readonly image: string;
       readonly count: Comparison;
     }
-  /** Ready pods are on at least so many nodes. */
+  /** Compares the number of nodes that have a ready pod. */
   | { readonly word: 'placed'; readonly namespace: string; readonly selector: Readonly<Record<string, string>>; readonly nodes: Comparison }
   /** A node's Ready condition. */
   | { readonly word: 'node'; readonly name: string; readonly ready: 'True' | 'False' | 'Unknown' }
@@ -189,7 +192,7 @@ export interface StepProse {
 export type Block =
   | { readonly kind: 'paragraph'; readonly inlines: readonly Inline[] }
   | { readonly kind: 'list'; readonly items: readonly (readonly Inline[])[] }
-  /** A small cluster of its own that tells a ready story. `text` is its caption. */
+  /** A small cluster of its own that tells a predefined story. `text` is its caption. */
   | { readonly kind: 'scene'; readonly story: string; readonly text: string }
   | { readonly kind: 'code'; readonly text: string };
 export type Inline =

@@ -13,5 +13,5 @@ export type FromPage =
   | { readonly kind: 'restarted' };
 
 /** The address's parameter that lets a page join, and the path of the WebSocket. */
-export const joinParameter = 'door';
-export const joinPath = '/door';
+export const joinParameter = 'proxy';
+export const joinPath = '/proxy';

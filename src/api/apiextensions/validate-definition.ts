@@ -16,7 +16,7 @@ import { parseFieldPath, parseJsonPath } from './field-path.ts';
 import { validateSchema } from './validate-schema.ts';
 import { validateWebhookClient } from '../validation/webhook-client.ts';
 
-const label = (errors: FieldErrors, value: string, path: string, prefix = ''): void => {
+const validateDnsLabel = (errors: FieldErrors, value: string, path: string, prefix = ''): void => {
   const problems = isDns1035Label(value);
   if (problems.length > 0) errors.push(invalid(path, value, prefix + problems.join(',')));
 };
@@ -84,10 +84,10 @@ function validateVersions(
 ): void {
   const versions = spec.versions ?? [];
   versions.forEach(({ name }, index) => {
-    label(errors, name ?? '', `spec.versions[${index}].name`);
+    validateDnsLabel(errors, name ?? '', `spec.versions[${index}].name`);
   });
   // Printed as Go's internal struct, which keeps the parts common to all versions elsewhere.
-  const shownVersions = (problem: string): FieldError =>
+  const versionsError = (problem: string): FieldError =>
     invalidStruct(
       'spec.versions',
       versions.map(({ name, served = false, storage = false, deprecated = false, deprecationWarning = null }) => ({
@@ -103,14 +103,14 @@ function validateVersions(
       })),
       problem,
     );
-  if (new Set(versions.map((each) => each.name)).size < versions.length) errors.push(shownVersions('must contain unique version names'));
+  if (new Set(versions.map((each) => each.name)).size < versions.length) errors.push(versionsError('must contain unique version names'));
   if (versions.filter((each) => each.storage).length !== 1)
-    errors.push(shownVersions('must have exactly one version marked as storage version'));
+    errors.push(versionsError('must have exactly one version marked as storage version'));
   // A part that is equal in all versions is reported once, under its v1beta1 path.
   const same = <T>(part: (version: CustomResourceDefinitionVersion) => T): boolean =>
     versions.every((each) => sameJson(part(each), part(versions[0] as CustomResourceDefinitionVersion)));
   const isOneSchema = same((each) => each.schema);
-  const isOneColumns = same((each) => each.additionalPrinterColumns);
+  const sharesColumns = same((each) => each.additionalPrinterColumns);
   const isOneSelectable = same((each) => each.selectableFields);
   const isOneSubresources = same((each) => each.subresources);
   versions.forEach((version, index) => {
@@ -120,9 +120,9 @@ function validateVersions(
     if (schema === undefined) errors.push(required(`${at}.schema.openAPIV3Schema`));
     else if ((index === 0 || !isOneSchema) && (before === undefined || !sameJson(schema, before.schema?.openAPIV3Schema)))
       validateVersionSchema(schema, version, isOneSchema ? 'spec.validation.openAPIV3Schema' : `${at}.schema.openAPIV3Schema`, errors);
-    if (index === 0 || !isOneColumns)
+    if (index === 0 || !sharesColumns)
       version.additionalPrinterColumns?.forEach((each, i) =>
-        validateColumn(each, `${isOneColumns ? 'spec' : at}.additionalPrinterColumns[${i}]`, errors),
+        validateColumn(each, `${sharesColumns ? 'spec' : at}.additionalPrinterColumns[${i}]`, errors),
       );
     if (version.subresources?.scale !== undefined && (index === 0 || !isOneSubresources))
       validateScale(version.subresources.scale, `${isOneSubresources ? 'spec' : at}.subresources.scale`, errors);
@@ -247,16 +247,16 @@ function validateSelectable(version: CustomResourceDefinitionVersion, path: stri
 
 export function validateNames(names: CustomResourceDefinitionNames, path: string, errors: FieldErrors): void {
   const mixed = 'may have mixed case, but should otherwise match: ';
-  if (names.plural) label(errors, names.plural, `${path}.plural`);
-  if (names.singular) label(errors, names.singular, `${path}.singular`);
+  if (names.plural) validateDnsLabel(errors, names.plural, `${path}.plural`);
+  if (names.singular) validateDnsLabel(errors, names.singular, `${path}.singular`);
   for (const name of ['kind', 'listKind'] as const) {
     const problems = names[name] ? isDns1035Label((names[name] as string).toLowerCase()) : [];
     if (problems.length > 0) errors.push(invalid(`${path}.${name}`, names[name], mixed + problems.join(',')));
   }
-  names.shortNames?.forEach((each, index) => label(errors, each, `${path}.shortNames[${index}]`));
+  names.shortNames?.forEach((each, index) => validateDnsLabel(errors, each, `${path}.shortNames[${index}]`));
   if (names.kind && names.kind === names.listKind)
     errors.push(invalid(`${path}.listKind`, names.listKind, 'kind and listKind may not be the same'));
-  names.categories?.forEach((each, index) => label(errors, each, `${path}.categories[${index}]`));
+  names.categories?.forEach((each, index) => validateDnsLabel(errors, each, `${path}.categories[${index}]`));
 }
 
 function validateConversion({ conversion }: CustomResourceDefinition['spec'], errors: FieldErrors): void {
@@ -319,15 +319,15 @@ export function validateDefinitionUpdate(next: CustomResourceDefinition, old: Cu
   const errors: FieldErrors = [];
   validateSpec(next.spec, old.spec, errors);
   const established = old.status?.conditions?.some((each) => each.type === 'Established' && each.status === 'True') === true;
-  const fixed = (value: unknown, before: unknown, path: string): void => {
+  const requireUnchanged = (value: unknown, before: unknown, path: string): void => {
     if (!sameJson(value, before)) errors.push(invalid(path, value, 'field is immutable'));
   };
   if (established) {
-    fixed(next.spec.scope, old.spec.scope, 'spec.scope');
-    fixed(next.spec.names.kind, old.spec.names.kind, 'spec.names.kind');
+    requireUnchanged(next.spec.scope, old.spec.scope, 'spec.scope');
+    requireUnchanged(next.spec.names.kind, old.spec.names.kind, 'spec.names.kind');
   }
-  fixed(next.spec.group, old.spec.group, 'spec.group');
-  fixed(next.spec.names.plural, old.spec.names.plural, 'spec.names.plural');
+  requireUnchanged(next.spec.group, old.spec.group, 'spec.group');
+  requireUnchanged(next.spec.names.plural, old.spec.names.plural, 'spec.names.plural');
   validateStored(next, errors);
   (next.status?.storedVersions ?? []).forEach((name, index) => {
     if (next.spec.versions?.some((each) => each.name === name) !== true)

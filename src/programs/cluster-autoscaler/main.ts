@@ -121,9 +121,9 @@ class Autoscaler {
     }
     const to = size + newNodes;
     host.trace.emit<ClusterAutoscalerEvent>({ type: 'autoscaler.scale-up', group: name, from: size, to });
-    this.recordStatus('ScaledUpGroup', `Scale-up: setting group ${name} size to ${to} instead of ${size} (max: ${max})`);
+    this.recordStatusEvent('ScaledUpGroup', `Scale-up: setting group ${name} size to ${to} instead of ${size} (max: ${max})`);
     yield* cloud.call('UpdateNodeGroup', { size: to });
-    this.recordStatus('ScaledUpGroup', `Scale-up: group ${name} size set to ${to} instead of ${size} (max: ${max})`);
+    this.recordStatusEvent('ScaledUpGroup', `Scale-up: group ${name} size set to ${to} instead of ${size} (max: ${max})`);
     for (const pod of helped)
       this.record('Pod', pod, 'TriggeredScaleUp', `pod triggered scale-up: [{${name} ${size}->${to} (max: ${max})}]`);
     this.noScaleDownUntilMs = host.clock.nowMs() + delayAfterAddMs;
@@ -180,17 +180,17 @@ class Autoscaler {
     // The scheduler may bind one more pod before it sees the taint.
     yield* host.clock.sleep(5000);
     const pods = podsToMove(this.snapshot(), node);
-    if (pods.length === 0) this.recordStatus('ScaleDownEmpty', `Scale-down: removing empty node "${name}"`);
+    if (pods.length === 0) this.recordStatusEvent('ScaleDownEmpty', `Scale-down: removing empty node "${name}"`);
     else {
       const utilization = computeUtilization(this.snapshot(), node).toFixed(2);
       const names = pods.map(({ metadata }) => metadata.name).join(',');
-      this.recordStatus('ScaleDown', `Scale-down: removing node ${name}, utilization: ${utilization}, pods to reschedule: ${names}`);
+      this.recordStatusEvent('ScaleDown', `Scale-down: removing node ${name}, utilization: ${utilization}, pods to reschedule: ${names}`);
       yield* this.drain(node, pods);
     }
     yield* cloud.call('DeleteInstance', { name, shrink: true });
     this.record('Node', node, 'ScaleDown', 'nodes removed by cluster autoscaler');
-    if (pods.length === 0) this.recordStatus('ScaleDownEmpty', `Scale-down: empty node ${name} removed`);
-    else this.recordStatus('ScaleDown', `Scale-down: node ${name} removed with drain`);
+    if (pods.length === 0) this.recordStatusEvent('ScaleDownEmpty', `Scale-down: empty node ${name} removed`);
+    else this.recordStatusEvent('ScaleDown', `Scale-down: node ${name} removed with drain`);
   }
 
   /** Evicts through the API, so disruption budgets hold. */
@@ -237,7 +237,7 @@ class Autoscaler {
     this.recorder.event({ ...object, apiVersion: 'v1', kind }, type, reason, message);
   }
 
-  private recordStatus(reason: string, message: string): void {
+  private recordStatusEvent(reason: string, message: string): void {
     this.record('ConfigMap', this.status, reason, message);
     this.context.host.output.write(`${message}\n`);
   }

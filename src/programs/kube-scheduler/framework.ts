@@ -1,6 +1,6 @@
 // The interface of a scheduler plugin. A rejection is a value with a readable reason. State is prepared once per cycle.
 import type { Pod } from '../../api/generated/core-v1.ts';
-import type { Grouping } from './objects.ts';
+import type { SelectorOwner } from './objects.ts';
 import type { SchedulerCache } from './cache.ts';
 import type { NodeInfo } from './node-info.ts';
 import type { PodInfo } from './pod-info.ts';
@@ -18,9 +18,9 @@ export interface ClusterView {
   readonly cache: SchedulerCache;
   namespaceLabels(namespace: string): Labels;
   /** Services of a namespace. */
-  services(namespace: string): readonly Grouping[];
+  services(namespace: string): readonly SelectorOwner[];
   /** The ReplicaSet, ReplicationController or StatefulSet that controls the pod. */
-  controllerOf(pod: Pod): Grouping | undefined;
+  controllerOf(pod: Pod): SelectorOwner | undefined;
   readonly volumes: VolumeView;
 }
 

@@ -3,17 +3,17 @@ import type { Node, Pod } from '../../api/generated/core-v1.ts';
 import type { PodDisruptionBudget } from '../../api/generated/policy-v1.ts';
 import type { Informer } from '../../client/contract.ts';
 import { sameLabels } from './cache.ts';
-import type { Grouping } from './objects.ts';
+import type { SelectorOwner } from './objects.ts';
 import type { VolumeInformers } from './volumes.ts';
 
 export interface SchedulerInformers extends VolumeInformers {
   readonly pods: Informer<Pod>;
   readonly nodes: Informer<Node>;
   readonly namespaces: Informer;
-  readonly services: Informer<Grouping>;
-  readonly replicaSets: Informer<Grouping>;
-  readonly replicationControllers: Informer<Grouping>;
-  readonly statefulSets: Informer<Grouping>;
+  readonly services: Informer<SelectorOwner>;
+  readonly replicaSets: Informer<SelectorOwner>;
+  readonly replicationControllers: Informer<SelectorOwner>;
+  readonly statefulSets: Informer<SelectorOwner>;
   readonly budgets: Informer<PodDisruptionBudget>;
 }
 
@@ -34,7 +34,7 @@ export function nodeChanges(old: Node, node: Node): ReadonlySet<'allocatable' | 
   return what;
 }
 
-export function controllerOf(informers: SchedulerInformers, pod: Pod): Grouping | undefined {
+export function controllerOf(informers: SchedulerInformers, pod: Pod): SelectorOwner | undefined {
   const owner = pod.metadata.ownerReferences?.find(({ controller }) => controller === true);
   if (owner === undefined) return undefined;
   const key = `${pod.metadata.namespace ?? ''}/${owner.name}`;

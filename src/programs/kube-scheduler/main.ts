@@ -15,7 +15,7 @@ import type { Task } from '../../kernel/task.ts';
 import { Counter } from '../../wire/metrics.ts';
 import type { ApiObject } from '../../api/meta/object.ts';
 import type { SchedulerEvent } from './events.ts';
-import type { Grouping } from './objects.ts';
+import type { SelectorOwner } from './objects.ts';
 import { schedulerMetrics } from './metrics.ts';
 import { Scheduler } from './scheduler.ts';
 
@@ -51,10 +51,10 @@ function* main(host: Host, args: readonly string[], elect: typeof runLeaderElect
     nodes: watch<Node>('', 'v1', 'nodes'),
     pods: watch<Pod>('', 'v1', 'pods', { fieldSelector: 'status.phase!=Succeeded,status.phase!=Failed' }),
     namespaces: watch('', 'v1', 'namespaces'),
-    services: watch<Grouping>('', 'v1', 'services'),
-    replicationControllers: watch<Grouping>('', 'v1', 'replicationcontrollers'),
-    replicaSets: watch<Grouping>('apps', 'v1', 'replicasets'),
-    statefulSets: watch<Grouping>('apps', 'v1', 'statefulsets'),
+    services: watch<SelectorOwner>('', 'v1', 'services'),
+    replicationControllers: watch<SelectorOwner>('', 'v1', 'replicationcontrollers'),
+    replicaSets: watch<SelectorOwner>('apps', 'v1', 'replicasets'),
+    statefulSets: watch<SelectorOwner>('apps', 'v1', 'statefulsets'),
     budgets: watch<PodDisruptionBudget>('policy', 'v1', 'poddisruptionbudgets'),
     claims: watch<PersistentVolumeClaim>('', 'v1', 'persistentvolumeclaims'),
     volumes: watch<PersistentVolume>('', 'v1', 'persistentvolumes'),

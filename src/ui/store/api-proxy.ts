@@ -22,7 +22,7 @@ export function useApiProxy<T>(select: (state: ApiProxyState) => T): T {
 }
 
 const againMs = 2000;
-const storageKey = 'terrarium.door';
+const storageKey = 'terrarium.proxy';
 let socket: WebSocket | undefined;
 /** kubectl sends an id per invocation. Only the first request of each is shown in the terminal. */
 let lastKubectl = '';

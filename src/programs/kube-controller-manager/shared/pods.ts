@@ -37,14 +37,14 @@ export function availableInMs(pod: Pod, minReadySeconds: number, wallMs: number)
 
 /** The order in which surplus pods are deleted: the least useful first. */
 export function compareForDeletion(left: Pod, right: Pod, podsOnSameNode: (pod: Pod) => number, wallMs: number): number {
-  const unassigned = (pod: Pod): number => ((pod.spec.nodeName ?? '') === '' ? 0 : 1);
+  const assigned = (pod: Pod): number => ((pod.spec.nodeName ?? '') === '' ? 0 : 1);
   const phase = (pod: Pod): number =>
     ({ Pending: 0, Unknown: 1, Running: 2, Succeeded: 0, Failed: 0 })[pod.status?.phase ?? 'Pending'] ?? 0;
   const ready = (pod: Pod): number => (isReady(pod) ? 1 : 0);
   const cost = (pod: Pod): number => Number(pod.metadata.annotations?.['controller.kubernetes.io/pod-deletion-cost'] ?? 0) || 0;
   const restarts = (pod: Pod): number =>
     (pod.status?.containerStatuses ?? []).reduce((most, { restartCount }) => Math.max(most, restartCount ?? 0), 0);
-  for (const rank of [unassigned, phase, ready, cost]) {
+  for (const rank of [assigned, phase, ready, cost]) {
     const difference = rank(left) - rank(right);
     if (difference !== 0) return difference;
   }
@@ -54,8 +54,8 @@ export function compareForDeletion(left: Pod, right: Pod, podsOnSameNode: (pod: 
     const age = logarithmicAge(readySince(left), wallMs) - logarithmicAge(readySince(right), wallMs);
     if (age !== 0) return age;
   }
-  const busy = restarts(right) - restarts(left);
-  if (busy !== 0) return busy;
+  const byRestarts = restarts(right) - restarts(left);
+  if (byRestarts !== 0) return byRestarts;
   const age =
     logarithmicAge(parseTime(left.metadata.creationTimestamp), wallMs) -
     logarithmicAge(parseTime(right.metadata.creationTimestamp), wallMs);
@@ -80,7 +80,7 @@ function logarithmicAge(since: number | undefined, wallMs: number): number {
   return power;
 }
 
-/** Names of the claims that a pod mounts; those of its ephemeral volumes are called after both. */
+/** Names of the claims that a pod mounts; those of its ephemeral volumes are named `<pod>-<volume>`. */
 export function claimsOf(pod: Pod): readonly string[] {
   return (pod.spec.volumes ?? []).flatMap((volume) => {
     const mounted = volume['persistentVolumeClaim'] as { readonly claimName: string } | undefined;

@@ -150,7 +150,8 @@ function approvalCommand(name: 'approve' | 'deny', pastTense: string, short: str
         const type = name === 'approve' ? 'Approved' : 'Denied';
         const conditions: Any[] = info.object.status?.conditions ?? [];
         let answer: Any = info.object;
-        if (!conditions.some((each) => each.type === type) || flags.bool('force')) {
+        const isDecided = conditions.some((each) => each.type === type);
+        if (!isDecided || flags.bool('force')) {
           const now = formatTime(k.nowMs());
           const condition = {
             type,
@@ -161,7 +162,7 @@ function approvalCommand(name: 'approve' | 'deny', pastTense: string, short: str
             lastTransitionTime: now,
           };
           answer = yield* k.call('PUT', k.path(info.mapping, '', info.name, 'approval'), {
-            body: { ...info.object, status: { ...info.object.status, conditions: [...conditions, condition] } },
+            body: { ...info.object, status: { ...info.object.status, conditions: isDecided ? conditions : [...conditions, condition] } },
           });
         }
         printer.print({ apiVersion: 'certificates.k8s.io/v1', kind: 'CertificateSigningRequest', ...answer }, pastTense);

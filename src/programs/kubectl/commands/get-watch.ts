@@ -13,7 +13,7 @@ import { writeTable } from '../printers/table.ts';
 import { tableAccept, styleOf, asTable } from './get-table.ts';
 import type { GetTarget } from './get.ts';
 
-/** Receives the next event. Reaching --request-timeout ends a watch without an error. */
+/** Receives the next event. With --request-timeout, the timeout or any other network error ends the watch quietly. */
 function* receiveUntil(k: Kubectl, stream: ApiStream, endsMs: number | undefined): Task<unknown> {
   if (endsMs === undefined) return yield* stream.receive();
   try {
@@ -56,7 +56,7 @@ export function* watch(k: Kubectl, targets: readonly GetTarget[], options: ListO
   } catch (error) {
     throw target.name === '' ? explainListError(error, target.mapping, options) : error;
   }
-  // An object's own version may be older than the collection's: watch from there all the same, as kubectl does.
+  // Watch from the version of the list, or of the single object.
   const resourceVersion = listed.metadata?.resourceVersion ?? '0';
   if (!k.flags.bool('watch-only')) {
     const isTable = listed.kind === 'Table';

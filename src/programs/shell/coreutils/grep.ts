@@ -16,17 +16,19 @@ export const grep = applet('grep', function* (host, args) {
     return 2;
   }
   let found = 0;
-  const most = Number(values.get('m') ?? Infinity);
+  const maxMatches = Number(values.get('m') ?? Infinity);
   const show = (line: string, number: number, prefix: string): void => {
     if (flags.has('q') || flags.has('c')) return;
+    const label = flags.has('n') ? `${prefix}${number}:` : prefix;
     if (flags.has('o') && !invert) {
       for (const match of line.matchAll(new RegExp(pattern.source, `${pattern.flags}g`)))
-        if (match[0] !== '') host.output.write(`${prefix}${match[0]}\n`);
+        if (match[0] !== '') host.output.write(`${label}${match[0]}\n`);
       return;
     }
-    host.output.write(`${prefix}${flags.has('n') ? `${number}:` : ''}${line}\n`);
+    host.output.write(`${label}${line}\n`);
   };
   const hasContext = ['A', 'B', 'C'].some((letter) => values.has(letter));
+  // Read standard input line by line, so that `kubectl get -w | grep` prints as it goes.
   if (files.length === 0 && !hasContext) {
     let number = 0;
     yield* eachLine(host, (line) => {
@@ -34,7 +36,7 @@ export const grep = applet('grep', function* (host, args) {
       if (pattern.test(line) === invert) return true;
       found++;
       show(line, number, '');
-      return found < most && !flags.has('q');
+      return found < maxMatches && !flags.has('q');
     });
     if (flags.has('c')) host.output.write(`${found}\n`);
     return found > 0 ? 0 : 1;
@@ -48,7 +50,7 @@ export const grep = applet('grep', function* (host, args) {
     const chosen = new Set<number>();
     let count = 0;
     lines.forEach((line, index) => {
-      if (pattern.test(line) === invert || count >= most) return;
+      if (pattern.test(line) === invert || count >= maxMatches) return;
       count++;
       for (let i = Math.max(0, index - before); i <= Math.min(lines.length - 1, index + after); i++) chosen.add(i);
     });

@@ -4,7 +4,7 @@ import { simple } from './applet.ts';
 
 const numeric = (address: string): string => address.replace(/^localhost:/, '127.0.0.1:');
 
-/** Letters of all short options together, and the long ones by their first. */
+/** Letters of all short options together, and the long ones by their first letter. */
 const lettersOf = (args: readonly string[]): string =>
   args
     .filter((arg) => arg.startsWith('-'))
@@ -27,16 +27,16 @@ const stateOf = ({ transport, remote }: SocketStatus, listening: string, establi
 
 const netstat = simple('netstat', (host, args) => {
   const letters = lettersOf(args);
-  const owners = letters.includes('p');
+  const showsOwners = letters.includes('p');
   const kind = selectionText(letters);
-  const ownerHeading = owners ? 'PID/Program name' : '';
+  const ownerHeading = showsOwners ? 'PID/Program name' : '';
   host.output.write(
     `Active Internet connections (${kind})\n` +
       `Proto Recv-Q Send-Q Local Address           Foreign Address         State       ${ownerHeading}\n`,
   );
   for (const socket of choose(host.network.sockets(), letters)) {
     const { transport, local, remote, pid, process } = socket;
-    const owner = owners ? `${pid}/${process}` : '';
+    const owner = showsOwners ? `${pid}/${process}` : '';
     const stateCell = stateOf(socket, 'LISTEN', 'ESTABLISHED').padEnd(11);
     host.output.write(
       `${transport.padEnd(5)}      0      0 ${numeric(local).padEnd(23)} ` +

@@ -28,7 +28,7 @@ const paths = [
   '/.',
   '/?',
   '/#',
-  '/door',
+  '/proxy',
   '/index.html/',
   '?',
   exec,
