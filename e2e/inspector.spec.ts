@@ -38,3 +38,11 @@ test('the inspector shows the work of a frozen controller and acts on workloads,
   await page.getByRole('button', { name: 'Start this cluster' }).first().click();
   await expect(page.locator('[data-closed-box]')).toBeVisible();
 });
+
+test('a node of a large cluster is a cell that can be inspected and powered off @long', async ({ terrarium }, info) => {
+  test.skip(info.project.name !== 'desktop-en', 'reads English sentences');
+  await terrarium.open('?nodes=70');
+  await terrarium.machine('w66-k8s').click();
+  await terrarium.page.getByRole('button', { name: 'Power off' }).click();
+  await expect(terrarium.page.locator('[data-story] h2')).toContainText('w66');
+});

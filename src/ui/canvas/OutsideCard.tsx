@@ -58,14 +58,14 @@ export function OutsideCard({ machine, box, light }: OutsideProps) {
   );
 }
 
-/** How many of a hundred requests of the last ten seconds were answered; undefined when none was sent. */
+/** The success rate in percent, or undefined without requests. It covers three seconds, as "Requests succeed again" does. */
 function successOf(
   traffic: Iterable<{ readonly seconds: readonly { readonly ok: number; readonly failed: number }[] }>,
 ): number | undefined {
   let ok = 0;
   let all = 0;
   for (const one of traffic)
-    for (const second of one.seconds.slice(-10)) {
+    for (const second of one.seconds.slice(-3)) {
       ok += second.ok;
       all += second.ok + second.failed;
     }
