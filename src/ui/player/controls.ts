@@ -15,9 +15,7 @@ export function togglePlay(): void {
   session.control({ control: playing ? 'pause' : 'play' });
 }
 
-/** Shown at once, before the simulation has heard of it: a slider that is being drawn does not jump back. */
 export function setSpeed(speed: number): void {
-  runStore.setState({ speed });
   session.control({ control: 'speed', speed });
 }
 

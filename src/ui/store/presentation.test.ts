@@ -66,3 +66,9 @@ test.each([
   expect(shownAfter(20)).toBe(1000);
   expect(storyStore.getState().letters).toEqual([]);
 });
+
+test('an old frame does not undo a change of speed', () => {
+  receiveFrame(frame(1));
+  runStore.setState({ speed: 5 });
+  expect([shownAfter(20), runStore.getState().speed]).toEqual([1, 5]);
+});

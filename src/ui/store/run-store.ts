@@ -16,6 +16,7 @@ export interface RunState {
   readonly nowMs: number;
   readonly endMs: number;
   readonly playing: boolean;
+  /** The speed that the page last asked for. Frames do not set it: an old frame would undo a key press. */
   readonly speed: number;
   readonly actualSpeed: number;
   readonly foldIdle: boolean;
@@ -75,7 +76,6 @@ export function showFrames(frames: readonly Frame[]): void {
     nowMs: last.nowMs,
     endMs: last.endMs,
     playing: last.playing,
-    speed: last.speed,
     actualSpeed: last.actualSpeed,
     past: last.nowMs < last.endMs - 0.0005,
     ...(moments.length === 0 ? {} : { moments: mergeMoments(state.moments, moments) }),
