@@ -5,7 +5,7 @@ import { parseIpv4 } from '../../kernel/network/cidr.ts';
 import type { CniResult } from '../../wire/cni.ts';
 import { type AddressStore, decideAddress } from '../../wire/host-local.ts';
 import type { CalicoEvent } from './events.ts';
-import { endpointFolder } from './policy-agent.ts';
+import { endpointFile } from './policy-agent.ts';
 
 interface PluginConfig {
   readonly name?: string;
@@ -33,7 +33,8 @@ export const cniCalico: Program = {
       if (address !== undefined) {
         const { [address]: _, ...taken } = store.taken;
         host.disk.write(path, { ...store, taken } satisfies AddressStore);
-        host.disk.remove(`${endpointFolder}/${address}`);
+        // The pod may have a newer sandbox by now.
+        if (host.disk.readText(endpointFile(pod)) === address) host.disk.remove(endpointFile(pod));
         host.trace.emit<CalicoEvent>({ type: 'calico.address', change: 'released', address, namespace, pod, containerId });
       }
       return 0;
@@ -57,7 +58,7 @@ export const cniCalico: Program = {
       last: parseIpv4(address) ?? 0,
       taken: { ...store.taken, [address]: containerId },
     } satisfies AddressStore);
-    host.disk.write(`${endpointFolder}/${address}`, pod);
+    host.disk.write(endpointFile(pod), address);
     (host as PrivilegedHost).os.addAddress(namespace, address);
     host.trace.emit<CalicoEvent>({ type: 'calico.address', change: 'assigned', address, namespace, pod, containerId });
     const result: CniResult = {

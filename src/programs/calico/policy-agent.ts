@@ -10,11 +10,12 @@ import type { Task } from '../../kernel/task.ts';
 import type { CalicoEvent } from './events.ts';
 import { computeFilters, type PodEndpoint } from './policy-filters.ts';
 
+const endpointFolder = '/var/lib/calico/endpoints';
 /**
- * The CNI plugin writes one file per pod here, named by its address and containing `namespace/name`. This protects a pod before its
- * containers run.
+ * The file in which the CNI plugin notes the address of a pod (`namespace/name`), so that the pod is protected before its containers run.
+ * A new sandbox, e.g. after a reboot, overwrites the old address.
  */
-export const endpointFolder = '/var/lib/calico/endpoints';
+export const endpointFile = (pod: string): string => `${endpointFolder}/${pod.replace('/', '_')}`;
 
 const isOver = (pod: Pod): boolean => pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed';
 
@@ -74,13 +75,11 @@ function summarize({ address, ingress, egress }: PacketFilter) {
 
 /** Pods with addresses of their own: the node's from the plugin's files, the others as their kubelets report them. */
 function findEndpoints(host: PrivilegedHost, pods: readonly Pod[], node: string): readonly PodEndpoint[] {
-  const local = new Map<string, string>();
-  for (const path of host.disk.list(endpointFolder)) local.set(host.disk.readText(path) ?? '', path.slice(endpointFolder.length + 1));
   const endpoints: PodEndpoint[] = [];
   for (const pod of pods) {
     if (pod.spec?.hostNetwork === true || isOver(pod)) continue;
     const isLocal = pod.spec?.nodeName === node;
-    const address = (isLocal ? local.get(keyOf(pod)) : undefined) ?? pod.status?.podIP;
+    const address = (isLocal ? host.disk.readText(endpointFile(keyOf(pod))) : undefined) ?? pod.status?.podIP;
     if (address === undefined || address === '') continue;
     endpoints.push({
       namespace: pod.metadata.namespace ?? '',
