@@ -200,9 +200,18 @@ export class Terrarium {
   }
 }
 
+/** Runs in the page. Without a GPU, shadows and the dotted ground take a large part of a test's time. They affect no layout. */
+export function paintFlat(): void {
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync('* { box-shadow: none !important; background-image: none !important }');
+  document.adoptedStyleSheets.push(sheet);
+}
+
 export const test = base.extend<{ terrarium: Terrarium }>({
   terrarium: async ({ page }, use, info) => {
     const terrarium = new Terrarium(page, info.project.name);
+    const judgesLooks = /(screens|pictures)\.spec/.test(info.file);
+    if (!judgesLooks) await page.addInitScript(paintFlat);
     await use(terrarium);
     expect(terrarium.foreign, 'the page asks no other host for anything').toEqual([]);
     expect(terrarium.errors, 'nothing is thrown').toEqual([]);

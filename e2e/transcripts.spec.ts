@@ -5,6 +5,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
 import type { PlayedTranscript } from '../src/session/cli/transcripts';
+import { paintFlat } from './page.ts';
 
 const scenarios = '../shared/conformance/scenarios';
 const files = existsSync(scenarios)
@@ -13,12 +14,14 @@ const files = existsSync(scenarios)
       .sort()
   : [];
 
-/** Types a transcript in Node; any difference from the recording fails the test. */
-function play(file: string, output: string): PlayedTranscript {
-  const args = ['scripts/run.mjs', 'src/session/cli/transcripts.ts', '--links', output, file];
+let played: readonly PlayedTranscript[] | undefined;
+
+/** Types all transcripts in one Node process; any difference from the recordings fails the test. */
+function playAll(output: string): readonly PlayedTranscript[] {
+  const args = ['scripts/run.mjs', 'src/session/cli/transcripts.ts', '--links', output];
   const { status, stdout } = spawnSync('node', args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] });
   expect(status, stdout).toBe(0);
-  return (JSON.parse(readFileSync(output, 'utf8')) as readonly PlayedTranscript[])[0] as PlayedTranscript;
+  return JSON.parse(readFileSync(output, 'utf8')) as readonly PlayedTranscript[];
 }
 
 test('there are transcripts', { tag: '@transcript' }, () => {
@@ -45,10 +48,14 @@ function firstDifference({ commands }: PlayedTranscript, shown: string): string 
   return undefined;
 }
 
+test.describe.configure({ mode: 'serial' });
 for (const file of files)
   test(file, { tag: '@transcript' }, async ({ page }, info) => {
     test.skip(info.project.name !== 'desktop-en', 'one browser is enough');
-    const transcript = play(file, info.outputPath('played.json'));
+    test.slow(played === undefined);
+    played ??= playAll(info.outputPath('played.json'));
+    const transcript = played.find((each) => each.file === file) as PlayedTranscript;
+    await page.addInitScript(paintFlat);
     await page.goto(`/#run=${transcript.link}`);
     const line = page.locator('#terminal-line');
     const button = page.getByRole('button', { name: 'Terminal', exact: true });

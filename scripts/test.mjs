@@ -9,6 +9,8 @@ import { ensureChromium } from './ensure-chromium.mjs';
 
 const { values } = parseArgs({ options: { only: { type: 'string' }, quick: { type: 'boolean', default: false } } });
 const isShared = existsSync('../shared/conformance/run.mjs');
+/** The simulation makes many short-lived objects, so a larger young generation saves collections. */
+const nodeOptions = `--max-semi-space-size=64 ${process.env.NODE_OPTIONS ?? ''}`;
 const results = [];
 const began = Date.now();
 const secondsSince = (start) => Math.round((Date.now() - start) / 100) / 10;
@@ -16,7 +18,11 @@ const secondsSince = (start) => Math.round((Date.now() - start) / 100) / 10;
 /** Runs a command, its output shown behind the name of its stage; resolves with its text. */
 function run(stage, line, env = {}) {
   return new Promise((resolve) => {
-    const child = spawn(line, { shell: true, stdio: ['ignore', 'pipe', 'pipe'], env: { ...process.env, NO_COLOR: '1', ...env } });
+    const child = spawn(line, {
+      shell: true,
+      stdio: ['ignore', 'pipe', 'pipe'],
+      env: { ...process.env, NO_COLOR: '1', NODE_OPTIONS: nodeOptions, ...env },
+    });
     let text = '';
     let open = '';
     const take = (chunk) => {

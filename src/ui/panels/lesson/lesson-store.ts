@@ -173,7 +173,8 @@ function begin(lessonRun: LessonRun): void {
   const hintTimer = setInterval(showDueHints, 1000);
   stops.push(
     () => clearInterval(hintTimer),
-    runStore.subscribe(lookAgain),
+    // The lesson sets the speed while it judges, so a change of speed must not start the judging again.
+    runStore.subscribe((now, before) => now.speed === before.speed && lookAgain()),
     terminalStore.subscribe(lookAgain),
     session.onRestart((run) => {
       judgedRun = run;
