@@ -41,8 +41,8 @@ async function start(browser: Browser, url: string, slowdown = 1): Promise<Recor
     return performance.now() - began;
   };
   await page.goto(url, { waitUntil: 'commit' });
-  const [firstPictureMs, runningClusterMs, firstCommandAnsweredMs] = await Promise.all([
-    firstPicture(page),
+  const firstPictureMs = await firstPicture(page);
+  const [runningClusterMs, firstCommandAnsweredMs] = await Promise.all([
     since(page.locator('[data-run="live"]').waitFor({ state: 'attached' })),
     since(firstAnswer(page)),
   ]);
@@ -61,8 +61,15 @@ async function firstAnswer(page: Page): Promise<void> {
   await page.getByRole('log').getByText('control-plane').first().waitFor();
 }
 
-/** By the page's own clock: Playwright looks only every few hundred milliseconds. */
-async function firstPicture(page: Page): Promise<number> {
-  const mark = await page.waitForFunction(() => performance.getEntriesByName('first-node')[0]?.startTime, undefined, { polling: 100 });
-  return Number(await mark.jsonValue());
+/** By the page's own clock, and without locators: Playwright's scripts for them would compete with the first render. */
+function firstPicture(page: Page): Promise<number> {
+  return page.evaluate(
+    () =>
+      new Promise<number>((resolve) => {
+        new PerformanceObserver((marks) => {
+          const [mark] = marks.getEntriesByName('first-node');
+          if (mark !== undefined) resolve(mark.startTime);
+        }).observe({ type: 'mark', buffered: true });
+      }),
+  );
 }

@@ -26,8 +26,8 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
   const layout = useGraphLayout();
   const machine = useScene((scene) => scene.machines.get(name));
   const node = usePacedScene(`node/${name}`, (scene) => scene.nodes.get(name));
-  const podCount = useScene((scene) => scene.podsByNode.get(name)?.length ?? 0);
-  const systemPods = useScene((scene) => scene.podsByNode.get(name)?.filter(isSystem).length ?? 0);
+  const podCount = usePacedScene(`pods/${name}`, (scene) => scene.podsByNode.get(name)?.length ?? 0);
+  const systemPods = usePacedScene(`system/${name}`, (scene) => scene.podsByNode.get(name)?.filter(isSystem).length ?? 0);
   const side = useScene((scene) => sideOf(scene.faults.values(), name));
   const isCutOff = side === 'small';
   const isChosen = useView((view) => view.chosenMachines.includes(name) || view.selected === `machine:${name}`);

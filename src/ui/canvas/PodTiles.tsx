@@ -1,5 +1,5 @@
 // All pods that can be told apart, each a tile in its slot, in one layer above the machines: so a pod that is bound moves to its machine.
-import { memo, useMemo } from 'react';
+import { memo, useDeferredValue, useMemo } from 'react';
 import { LazyMotion, useReducedMotion } from 'motion/react';
 import * as m from 'motion/react-m';
 import { useTranslation } from 'react-i18next';
@@ -33,12 +33,13 @@ export function slotsOf(scene: SceneState, node: string): number {
 
 export const PodTiles = memo(function PodTiles() {
   const layout = useGraphLayout();
-  const podsByNode = useScene((scene) => scene.podsByNode);
-  const ghosts = useScene((scene) => scene.ghosts);
+  // Deferred, so that React mounts a burst of new tiles in short slices.
+  const podsByNode = useDeferredValue(useScene((scene) => scene.podsByNode));
+  const ghosts = useDeferredValue(useScene((scene) => scene.ghosts));
   const machines = useScene((scene) => scene.machines);
   const nodes = useScene((scene) => scene.nodes);
-  const slots = useScene((scene) => scene.podSlots);
-  const crowded = useScene(isCrowded);
+  const slots = useDeferredValue(useScene((scene) => scene.podSlots));
+  const crowded = useDeferredValue(useScene(isCrowded));
   const areas = useMemo(
     () =>
       [...podsByNode].flatMap(([node, pods]) => {
