@@ -7,7 +7,7 @@ import { scene, useScene } from '../store/scene-store.ts';
 import { useRun } from '../store/run-store.ts';
 import { useStory } from '../store/story-store.ts';
 import { openMenu, select, toggleChosen, useView, viewStore } from '../store/view-store.ts';
-import { fittingZoom, layoutMachines, roomAt, type Size } from './layout.ts';
+import { fittingZoom, layoutMachines, phoneWidth, roomAt, type Size } from './layout.ts';
 import { LayoutContext } from './layout-context.ts';
 import { MachineCard, type MachineNodeType } from './MachineCard.tsx';
 import { PodTiles } from './PodTiles.tsx';
@@ -63,8 +63,9 @@ export function Canvas(props: CanvasProps) {
 /** The machines, their layout in the available space, and the zoom. */
 function useLayout(room: Size, scale: number) {
   const machines = useScene((scene) => scene.machines);
-  const { wish, turnTo } = useWish();
+
   const zoom = fittingZoom(room, scale);
+  const { wish, turnTo } = useWish(roomAt(room, zoom).width < phoneWidth);
   const key = [...machines.values()].map((machine) => `${machine.name}:${machine.role}:${machine.slot}`).join(' ');
   const layout = useMemo(
     () => layoutMachines(machines.values(), roomAt(room, zoom), wish),

@@ -67,7 +67,7 @@ const roomyMaster = 250;
 export const designed: Size = { width: 994, height: 626 };
 /** Less than this cannot be read: the whole picture is made smaller instead. */
 const least: Size = { width: 640, height: 380 };
-const phoneWidth = 520;
+export const phoneWidth = 520;
 const minOnPhone: Size = { width: 336, height: 268 };
 
 export function isNodeRole(role: MachineRecord['role']): boolean {

@@ -13,7 +13,7 @@ import { cloudBalancer, isSystem } from './looks.ts';
 const nobody: ReadonlySet<Thing> = new Set();
 
 /** `turnTo` brings a machine to the front of a phone, until something else is spoken of or chosen. */
-export function useWish(): { readonly wish: Wish; readonly turnTo: (machine: string) => void } {
+export function useWish(isPhone: boolean): { readonly wish: Wish; readonly turnTo: (machine: string) => void } {
   const lit = useStory((story) => story.lit) ?? nobody;
   const machines = useScene((scene) => scene.machines);
   const faults = useScene((scene) => scene.faults);
@@ -41,7 +41,9 @@ export function useWish(): { readonly wish: Wish; readonly turnTo: (machine: str
     .map(({ name }) => name)
     .join(' ');
   const subject = named.join(' ');
-  const focus = (turned.from === subject ? [...turned.to, ...named] : [...named, ...turned.to]).concat(busy ?? []).join(' ');
+  const ranked = (turned.from === subject ? [...turned.to, ...named] : [...named, ...turned.to]).concat(busy ?? []).join(' ');
+  // Only a phone's layout depends on the focus. Elsewhere a change would render every machine again for nothing.
+  const focus = isPhone ? ranked : '';
   const wish = useMemo(() => ({ outside: new Set(outside.split(' ')), focus: focus.split(' ') }), [outside, focus]);
   return {
     wish,
