@@ -136,7 +136,7 @@ export const session = {
       runStore.setState((state) => ({ phase: state.run === undefined ? 'starting' : 'live', crash: undefined }));
       viewStore.setState({ selected: undefined });
     }
-    if (control.control === 'start' || control.control === 'speed') runStore.setState({ speed: control.speed });
+    if ('speed' in control && control.speed !== runStore.getState().speed) runStore.setState({ speed: control.speed });
     if (control.control === 'fold-idle') runStore.setState({ foldIdle: control.on });
     post({ kind: 'control', control });
   },

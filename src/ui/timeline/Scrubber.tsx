@@ -6,6 +6,8 @@ import { session } from '../store/session-client.ts';
 import type { Axis } from './axis.ts';
 import css from '../layout/page.module.css';
 
+/** Whole steps: the browser rounds a fraction, and React takes that for another change. */
+const steps = 1000;
 const keySteps: Readonly<Record<string, number>> = { ArrowLeft: -1000, ArrowRight: 1000, PageDown: -10_000, PageUp: 10_000 };
 
 export function Scrubber({ axis }: { readonly axis: Axis }) {
@@ -17,11 +19,10 @@ export function Scrubber({ axis }: { readonly axis: Axis }) {
       className={css.scrub}
       aria-label={t('timeline.scrub')}
       aria-valuetext={t('timeline.value', { now: clock(nowMs), end: clock(axis.endMs) })}
-      max={1}
-      step="any"
-      value={axis.toPart(nowMs)}
+      max={steps}
+      value={Math.round(axis.toPart(nowMs) * steps)}
       onChange={(event) => {
-        const toMs = axis.toMs(event.target.valueAsNumber);
+        const toMs = axis.toMs(event.target.valueAsNumber / steps);
         session.control(toMs >= axis.endMs - 1000 ? { control: 'live' } : { control: 'seek', toMs });
       }}
       onKeyDown={(event) => {
