@@ -57,16 +57,30 @@ interface Recorded {
 }
 interface SentEvent {
   readonly name: string;
-  readonly namespace: string;
+  /** Tells the events of one group apart: the message, or '' for the combined event and in a series. */
+  readonly message: string;
   readonly firstMs: number;
   count: number;
+}
+/** The events of one object that differ only in their message. */
+interface SimilarEvents {
+  readonly type: string;
+  readonly reason: string;
+  /** The field path or, for events.k8s.io, the action and the related object. */
+  readonly detail: string;
+  messages: readonly string[];
+  sent: readonly SentEvent[];
   lastMs: number;
 }
-interface Bucket {
+/** What the recorder remembers of one object: the spam filter's token bucket, and its events. */
+interface ObjectHistory {
   tokens: number;
   filledMs: number;
+  groups: readonly SimilarEvents[];
 }
 
+const maxObjects = 4096;
+const maxSentPerGroup = 64;
 const spamBurst = 25;
 const spamPerMs = 1 / 300_000;
 const aggregateAfter = 10;
@@ -77,78 +91,60 @@ class Broadcaster {
   private readonly host: Host;
   private readonly client: ApiClient;
   private readonly options: EventRecorderOptions;
-  private readonly known = new Map<string, SentEvent>();
-  private readonly spam = new Map<string, Bucket>();
-  private readonly similar = new Map<string, { messages: readonly string[]; lastMs: number }>();
+  private readonly histories = new Map<string, ObjectHistory>();
+  private readonly source: object;
   private serial = 0;
 
   constructor(host: Host, client: ApiClient, options: EventRecorderOptions) {
     this.host = host;
     this.client = client;
     this.options = options;
+    this.source = definedFields({ component: options.component, host: options.instance });
   }
 
   *run(queue: Mailbox<Recorded>): Task<void> {
     for (;;) {
       const recorded = yield* queue.take();
       if (recorded === undefined) return;
-      const spamKey = keyOf(this.options.component, ...partsOf(recorded.object));
-      if (this.options.form === 'events.k8s.io') yield* this.sendNew(recorded);
-      else if (this.passesSpamFilter(spamKey, recorded.wallMs)) yield* this.sendCore(recorded);
+      const history = this.historyOf(recorded);
+      if (this.options.form === 'events.k8s.io') yield* this.sendNew(recorded, history);
+      else if (takeToken(history, recorded.wallMs)) yield* this.sendCore(recorded, history);
     }
   }
 
-  private passesSpamFilter(key: string, wallMs: number): boolean {
-    let bucket = this.spam.get(key);
-    if (bucket === undefined) this.spam.set(key, (bucket = { tokens: spamBurst, filledMs: wallMs }));
-    bucket.tokens = Math.min(spamBurst, bucket.tokens + (wallMs - bucket.filledMs) * spamPerMs);
-    bucket.filledMs = wallMs;
-    if (this.spam.size > 4096) this.spam.delete(this.spam.keys().next().value as string);
-    if (bucket.tokens < 1) return false;
-    bucket.tokens -= 1;
-    return true;
+  private historyOf({ object, wallMs }: Recorded): ObjectHistory {
+    const key = identityOf(object);
+    let history = this.histories.get(key);
+    if (history === undefined) this.histories.set(key, (history = { tokens: spamBurst, filledMs: wallMs, groups: [] }));
+    if (this.histories.size > maxObjects) this.histories.delete(this.histories.keys().next().value as string);
+    return history;
   }
 
-  /** More than ten different messages of one reason in ten minutes are counted as one event. */
-  private aggregate(recorded: Recorded): string {
-    const key = keyOf(...partsOf(recorded.object), recorded.type, recorded.reason, recorded.extra.fieldPath ?? '');
-    let group = this.similar.get(key);
-    if (group === undefined || recorded.wallMs - group.lastMs > aggregateWindowMs) {
-      group = { messages: [], lastMs: recorded.wallMs };
-      this.similar.set(key, group);
-      if (this.similar.size > 4096) this.similar.delete(this.similar.keys().next().value as string);
-    }
-    if (group.messages.length < aggregateAfter && !group.messages.includes(recorded.message))
-      group.messages = group.messages.concat(recorded.message);
-    group.lastMs = recorded.wallMs;
-    return group.messages.length < aggregateAfter ? recorded.message : `(combined from similar events): ${recorded.message}`;
-  }
-
-  private *sendCore(recorded: Recorded): Task<void> {
+  private *sendCore(recorded: Recorded, history: ObjectHistory): Task<void> {
     const { object } = recorded;
-    const message = this.aggregate(recorded);
-    const combined = message !== recorded.message;
-    const key = keyOf(...partsOf(object), recorded.type, recorded.reason, recorded.extra.fieldPath ?? '', combined ? '' : message);
-    const known = this.known.get(key);
+    const namespace = object.metadata.namespace || 'default';
+    const group = groupOf(history, recorded, recorded.extra.fieldPath ?? '');
+    const message = aggregate(group, recorded);
+    const ownMessage = message === recorded.message ? message : '';
+    const known = group.sent.findLast((each) => each.message === ownMessage);
     const lastTimestamp = formatTime(recorded.wallMs);
     if (known !== undefined) {
       known.count++;
       const patch = { count: known.count, lastTimestamp, message };
-      const gone = yield* this.retrying(() => this.client.patch(coreEvents, known.namespace, known.name, strategicPatch, patch));
+      const gone = yield* this.retrying(() => this.client.patch(coreEvents, namespace, known.name, strategicPatch, patch));
       if (!gone) return;
-      this.known.delete(key);
     }
-    const namespace = object.metadata.namespace || 'default';
     const name = this.eventName(object, recorded.wallMs);
     const { component, instance } = this.options;
     const event: ApiObject & Record<string, unknown> = {
       apiVersion: 'v1',
       kind: 'Event',
-      metadata: { name, namespace, ...(recorded.extra.annotations === undefined ? {} : { annotations: recorded.extra.annotations }) },
+      metadata:
+        recorded.extra.annotations === undefined ? { name, namespace } : { name, namespace, annotations: recorded.extra.annotations },
       involvedObject: referenceOf(object, recorded.extra.fieldPath),
       reason: recorded.reason,
       message,
-      source: { component, ...(instance === undefined ? {} : { host: instance }) },
+      source: this.source,
       firstTimestamp: lastTimestamp,
       lastTimestamp,
       count: 1,
@@ -157,30 +153,24 @@ class Broadcaster {
       reportingComponent: component,
       reportingInstance: instance ?? '',
     };
-    this.remember(key, { name, namespace, firstMs: recorded.wallMs, count: 1, lastMs: recorded.wallMs });
+    group.sent = group.sent.slice(1 - maxSentPerGroup).concat({ name, message: ownMessage, firstMs: recorded.wallMs, count: 1 });
     yield* this.retrying(() => this.client.create(coreEvents, namespace, event));
   }
 
-  private *sendNew(recorded: Recorded): Task<void> {
+  private *sendNew(recorded: Recorded, history: ObjectHistory): Task<void> {
     const { object, extra } = recorded;
-    const key = keyOf(
-      ...partsOf(object),
-      recorded.type,
-      recorded.reason,
-      extra.action ?? '',
-      ...(extra.related === undefined ? [] : partsOf(extra.related)),
-    );
-    const known = this.known.get(key);
-    if (known !== undefined && recorded.wallMs - known.lastMs < seriesGapMs) {
+    const namespace = object.metadata.namespace || 'default';
+    const group = groupOf(history, recorded, (extra.action ?? '') + (extra.related === undefined ? '' : identityOf(extra.related)));
+    const known = recorded.wallMs - group.lastMs < seriesGapMs ? group.sent[0] : undefined;
+    group.lastMs = recorded.wallMs;
+    if (known !== undefined) {
       known.count++;
-      known.lastMs = recorded.wallMs;
       // Isomorphic events become a series; only the first repetition is written at once, later ones with the next refresh.
       if (known.count > 2 && recorded.wallMs - known.firstMs < seriesGapMs) return;
       const patch = { series: { count: known.count, lastObservedTime: formatMicroTime(recorded.wallMs) } };
-      const gone = yield* this.retrying(() => this.client.patch(newEvents, known.namespace, known.name, strategicPatch, patch));
+      const gone = yield* this.retrying(() => this.client.patch(newEvents, namespace, known.name, strategicPatch, patch));
       if (!gone) return;
     }
-    const namespace = object.metadata.namespace || 'default';
     const name = this.eventName(object, recorded.wallMs);
     const event: ApiObject & Record<string, unknown> = {
       apiVersion: 'events.k8s.io/v1',
@@ -196,13 +186,8 @@ class Broadcaster {
       note: recorded.message,
       type: recorded.type,
     };
-    this.remember(key, { name, namespace, firstMs: recorded.wallMs, count: 1, lastMs: recorded.wallMs });
+    group.sent = [{ name, message: '', firstMs: recorded.wallMs, count: 1 }];
     yield* this.retrying(() => this.client.create(newEvents, namespace, event));
-  }
-
-  private remember(key: string, known: SentEvent): void {
-    this.known.set(key, known);
-    if (this.known.size > 4096) this.known.delete(this.known.keys().next().value as string);
   }
 
   /** Name, a dot and the time in nanoseconds as hexadecimal digits; a serial keeps two of one moment apart. */
@@ -229,23 +214,34 @@ class Broadcaster {
   }
 }
 
-function partsOf({ kind, metadata }: ApiObject): readonly string[] {
-  return [kind, metadata.namespace ?? '', metadata.name, metadata.uid ?? ''];
+const identityOf = ({ kind, metadata }: ApiObject): string => metadata.uid || `${kind}/${metadata.namespace ?? ''}/${metadata.name}`;
+
+/** The spam filter: whether the object may have one more event now. */
+function takeToken(history: ObjectHistory, wallMs: number): boolean {
+  history.tokens = Math.min(spamBurst, history.tokens + (wallMs - history.filledMs) * spamPerMs);
+  history.filledMs = wallMs;
+  if (history.tokens < 1) return false;
+  history.tokens -= 1;
+  return true;
 }
 
-/** Uses join: V8 stores concatenated strings as ropes, which wastes memory for keys that are kept for every pod. */
-function keyOf(...parts: readonly string[]): string {
-  return parts.join('/');
+function groupOf(history: ObjectHistory, { type, reason, wallMs }: Recorded, detail: string): SimilarEvents {
+  const known = history.groups.find((each) => each.reason === reason && each.type === type && each.detail === detail);
+  if (known !== undefined) return known;
+  const group = { type, reason, detail, messages: [], sent: [], lastMs: wallMs };
+  history.groups = history.groups.concat(group);
+  return group;
 }
 
-function referenceOf(object: ApiObject, fieldPath: string | undefined): Record<string, string> {
-  const { namespace, name, uid, resourceVersion } = object.metadata;
-  return {
-    kind: object.kind,
-    ...definedFields({ namespace }),
-    name,
-    ...definedFields({ uid }),
-    apiVersion: object.apiVersion,
-    ...definedFields({ resourceVersion, fieldPath }),
-  };
+/** Ten or more different messages of one reason in ten minutes are counted as one event. Returns the message to send. */
+function aggregate(group: SimilarEvents, { message, wallMs }: Recorded): string {
+  if (wallMs - group.lastMs > aggregateWindowMs) group.messages = [];
+  if (group.messages.length < aggregateAfter && !group.messages.includes(message)) group.messages = group.messages.concat(message);
+  group.lastMs = wallMs;
+  return group.messages.length < aggregateAfter ? message : `(combined from similar events): ${message}`;
+}
+
+function referenceOf({ kind, apiVersion, metadata }: ApiObject, fieldPath: string | undefined): object {
+  const { namespace, name, uid, resourceVersion } = metadata;
+  return definedFields({ kind, namespace, name, uid, apiVersion, resourceVersion, fieldPath });
 }

@@ -192,6 +192,7 @@ function roleOptions(context: Context, plan: MachinePlan): MachineOptions {
     case 'worker':
       return {
         ...common,
+        firstBootMs: context.topology.podRouter === undefined ? 0 : 8000 + plan.slot * 5,
         units: [...runtimeUnits(context), kubeletUnit(context, plan), ...networkUnits(context.topology, plan)],
         files: { ...files, ...nodeFiles(context, plan) },
       };

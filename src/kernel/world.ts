@@ -29,6 +29,8 @@ export interface MachineOptions {
   readonly zone?: string;
   /** Milliseconds that a sync of the disk takes (default 1). */
   readonly fsyncMs?: number;
+  /** Milliseconds from the first power-on to the start of the units (default 0). */
+  readonly firstBootMs?: number;
   /** Started as privileged processes at power-on, restarted by the machine's init when they end (`restart`, default true; delay 1 s). */
   readonly units?: readonly (SpawnOptions & { readonly restart?: boolean })[];
   readonly files?: Readonly<Record<string, unknown>>;

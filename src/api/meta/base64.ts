@@ -1,7 +1,8 @@
 // Base64 (RFC 4648, with padding) and UTF-8, without the platform's: simulated code has neither atob nor TextEncoder.
 
 const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
-const codes = new Map<string, number>([...alphabet].map((letter, index) => [letter, index]));
+/** The six bits of each letter, by its character code. */
+const bitsOfLetter = Uint8Array.from({ length: 128 }, (_, code) => Math.max(0, alphabet.indexOf(String.fromCharCode(code))));
 const maxArguments = 8192;
 
 export function encodeUtf8(text: string): number[] {
@@ -79,22 +80,14 @@ export function encodeBase64Bytes(bytes: readonly number[]): string {
 /** undefined when the text is not base64. Line breaks are skipped, as Go does. */
 export function decodeBase64Bytes(text: string): number[] | undefined {
   const clean = text.replace(/[\r\n]/g, '');
-  if (clean.length % 4 !== 0) return undefined;
+  const padding = Number(clean.endsWith('=')) + Number(clean.endsWith('=='));
+  const letters = clean.slice(0, clean.length - padding);
+  if (clean.length % 4 !== 0 || /[^A-Za-z0-9+/]/.test(letters)) return undefined;
   const bytes: number[] = [];
-  for (let i = 0; i < clean.length; i += 4) {
-    const last = i + 4 === clean.length;
-    const third = clean.charAt(i + 2);
-    const fourth = clean.charAt(i + 3);
-    const a = codes.get(clean.charAt(i));
-    const b = codes.get(clean.charAt(i + 1));
-    const c = third === '=' && fourth === '=' && last ? undefined : codes.get(third);
-    const d = fourth === '=' && last ? undefined : codes.get(fourth);
-    if (a === undefined || b === undefined) return undefined;
-    if (c === undefined && !(last && third === '=' && fourth === '=')) return undefined;
-    if (d === undefined && !(last && fourth === '=')) return undefined;
-    bytes.push((a << 2) | (b >> 4));
-    if (c !== undefined) bytes.push(((b & 15) << 4) | (c >> 2));
-    if (c !== undefined && d !== undefined) bytes.push(((c & 3) << 6) | d);
+  for (let at = 0, bits = 0; at < letters.length; at++) {
+    bits = (bits << 6) | (bitsOfLetter[letters.charCodeAt(at)] as number);
+    // Each letter but the first of four completes a byte.
+    if (at % 4 !== 0) bytes.push((bits >> (6 - 2 * (at % 4))) & 255);
   }
   return bytes;
 }

@@ -20,13 +20,15 @@ interface Pass {
   readonly strict: string[];
   /** The first type error. As in Go, decoding continues after it. */
   error: string | undefined;
+  /** How many fields were read so far. */
+  fields: number;
 }
 
 /** An error that ends the reading at once (those of Go's own UnmarshalJSON methods). */
 class DecodeProblem extends Error {}
 
 export function decodeObject<T>(value: unknown, definition: string): Decoded<T> {
-  const pass: Pass = { strict: [], error: undefined };
+  const pass: Pass = { strict: [], error: undefined, fields: 0 };
   try {
     const object = readStruct(value, definition.replace('io.k8s.api.', ''), undefined, pass);
     return { object: (object ?? {}) as T, strict: pass.strict, ...(pass.error === undefined ? {} : { error: pass.error }) };
@@ -143,11 +145,11 @@ function alwaysWrittenFields(definition: Definition, of: string): readonly Field
 /** The value of an unset field. */
 const zeroOf = ({ shape, pointer }: Field): unknown => {
   if (pointer) return null;
-  if (shape.kind === 'struct') return readStruct({}, shape.definition, undefined, { strict: [], error: undefined });
+  if (shape.kind === 'struct') return readStruct({}, shape.definition, undefined, { strict: [], error: undefined, fields: 0 });
   return zeros[shape.kind] ?? null;
 };
-/** Smaller structs are faster to decode again than to look up. */
-const minRemembered = 4;
+/** A struct with fewer fields, nested ones included, is faster to decode again than to remember. */
+const minRemembered = 12;
 
 function readStruct(value: unknown, definitionName: string, place: Place | undefined, pass: Pass): unknown {
   if (typeof value !== 'object' || value === null || Array.isArray(value))
@@ -158,9 +160,9 @@ function readStruct(value: unknown, definitionName: string, place: Place | undef
   const source = value as Readonly<Record<string, unknown>>;
   let changed: Record<string, unknown> | undefined;
   let fewer: Record<string, unknown> | undefined;
-  let fields = 0;
+  const fieldsBefore = pass.fields;
   for (const key in source) {
-    fields++;
+    pass.fields++;
     const field = definition.fields.get(key);
     if (field === undefined) {
       pass.strict.push(`unknown field "${pathOf({ parent: place, step: key, definition: definitionName })}"`);
@@ -180,14 +182,16 @@ function readStruct(value: unknown, definitionName: string, place: Place | undef
     if ((source[field.name] ?? undefined) === undefined && !(source[field.name] === null && zeroOf(field) === null))
       fewer = { ...(fewer ?? changed ?? source), [field.name]: zeroOf(field) };
   if (fewer !== undefined || changed !== undefined) return fewer ?? changed;
-  if (place !== undefined && fields >= minRemembered && pass.error === undefined && pass.strict.length === problems)
+  if (place !== undefined && pass.fields - fieldsBefore >= minRemembered && pass.error === undefined && pass.strict.length === problems)
     alreadyDecoded.set(source, definitionName);
   return source;
 }
 
 function readField(value: unknown, field: Field, definition: string, parent: Place | undefined, pass: Pass): unknown {
   if (value === null || value === undefined)
-    return value === null && alwaysWrittenNames.has(`${structName(definition)}.${field.name}`) && zeroOf(field) === null ? null : dropped;
+    return value === null && alwaysWrittenFields(definitionOf(definition), definition).includes(field) && zeroOf(field) === null
+      ? null
+      : dropped;
   const shape = field.shape;
   // The common case first: a text that stays.
   if (shape.kind === 'string' && typeof value === 'string') return value === '' && !field.required && !field.pointer ? dropped : value;

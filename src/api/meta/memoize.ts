@@ -19,6 +19,11 @@ export function memoizeByIdentity<Key extends object, Result>(compute: (key: Key
   return (key) => results.get(key) ?? results.set(key, compute(key));
 }
 
+const parseShared = memoize((text: string): unknown => JSON.parse(text));
+
+/** A copy of a small JSON value that all callers with an equal value share. For values that thousands of pods would each keep. */
+export const shared = <Value extends object>(value: Value): Value => parseShared(JSON.stringify(value)) as Value;
+
 const maxIdentities = 1 << 15;
 
 /** A WeakMap that starts again when it is full. A large one slows down every lookup and every garbage collection. */

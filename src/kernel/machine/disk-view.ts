@@ -14,9 +14,11 @@ function moved(path: string, from: string, to: string): string {
 
 function normaliseMount(mount: Mount): Mount {
   const path = normalisePath(mount.path);
-  const source = normalisePath(mount.source);
-  return path === mount.path && source === mount.source ? mount : { ...mount, path, source };
+  return path === mount.path ? mount : { ...mount, path };
 }
+
+/** Normalised on use. Until a joined string is read, it shares the memory of its parts, and most mounts are never used. */
+const sourceOf = (mount: Mount): string => normalisePath(mount.source);
 
 /** A path on the machine, with the settings of the mount that leads there. */
 type Place = Required<Omit<Mount, 'source'>>;
@@ -66,7 +68,7 @@ export class DiskView implements Disk {
     for (const mount of this.mounts)
       if (isUnder(clean, mount.path))
         return {
-          path: moved(clean, mount.path, mount.source),
+          path: moved(clean, mount.path, sourceOf(mount)),
           readOnly: mount.readOnly === true,
           propagation: mount.propagation ?? 'None',
         };
@@ -99,7 +101,7 @@ export class DiskView implements Disk {
 
   /** The machine's path as this process sees it; undefined when it cannot. */
   private toProcessPath(path: string): string | undefined {
-    for (const mount of this.mounts) if (isUnder(path, mount.source)) return moved(path, mount.source, mount.path);
+    for (const mount of this.mounts) if (isUnder(path, sourceOf(mount))) return moved(path, sourceOf(mount), mount.path);
     return isUnder(path, this.root) ? moved(path, this.root, '/') : undefined;
   }
 
@@ -166,8 +168,8 @@ export class DiskView implements Disk {
     for (const path of this.disk.list(source)) found.add(moved(path, source, clean));
     for (const mount of this.mounts) {
       if (!isUnder(mount.path, clean) || mount.path === clean) continue;
-      if (this.disk.read(mount.source) !== undefined) found.add(mount.path);
-      for (const path of this.disk.list(mount.source)) found.add(normalisePath(mount.path + path.slice(mount.source.length)));
+      if (this.disk.read(sourceOf(mount)) !== undefined) found.add(mount.path);
+      for (const path of this.disk.list(sourceOf(mount))) found.add(normalisePath(mount.path + path.slice(sourceOf(mount).length)));
     }
     return [...found].sort();
   }

@@ -313,7 +313,8 @@ export class MachineDisk {
   setAttributes(path: string, attributes: FileAttributes): void {
     if (((attributes.mode ?? 0) & setgid) !== 0) this.hasGroupFolders = true;
     if (attributes.allocatedBytes !== undefined) this.hasAllocations = true;
-    this.marks.set(path, { ...this.marks.get(path), ...attributes });
+    const before = this.marks.get(path);
+    this.marks.set(path, before === undefined ? attributes : { ...before, ...attributes });
   }
 
   /** Replaces `folder` on the other disk with this disk's, and removes it here. */

@@ -38,6 +38,7 @@ export class SimMachine implements Machine, RoutedMachine {
   skewMs = 0;
   bootId = 0;
   private readonly init: Units;
+  private readonly firstBootMs: number;
   private readonly table = new Map<number, SimProcess>();
   /** The process names in use. */
   private readonly names = new Set<string>();
@@ -53,6 +54,7 @@ export class SimMachine implements Machine, RoutedMachine {
     this.zone = options.zone ?? 'default';
     this.cores = options.cores ?? 2;
     this.memoryBytes = options.memoryBytes ?? 4 * 1024 ** 3;
+    this.firstBootMs = options.firstBootMs ?? 0;
     this.init = new Units(
       {
         spawnUnit: (unit) => this.spawn({ privileged: true, ...unit }, 1),
@@ -81,7 +83,10 @@ export class SimMachine implements Machine, RoutedMachine {
     this.on = true;
     this.bootId++;
     this.world.emit({ machine: this.name, process: '' }, { type: 'machine.on', name: this.name });
-    this.init.boot();
+    if (this.bootId > 1 || this.firstBootMs === 0) return this.init.boot();
+    this.world.fabric.later(this.firstBootMs, () => {
+      if (this.on && this.bootId === 1) this.init.boot();
+    });
   }
 
   powerOff(): void {

@@ -267,7 +267,7 @@ export class Containers {
   }
 
   #watch(id: string, handle: ProcessHandle): void {
-    this.#host.tasks.spawn(`wait ${id.slice(0, 8)}`, this.#waitFor(id, handle));
+    this.#host.tasks.spawn('wait for container', this.#waitFor(id, handle));
   }
 
   *#waitFor(id: string, handle: ProcessHandle): Task<void> {

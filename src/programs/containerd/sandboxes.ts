@@ -1,4 +1,5 @@
 // Sandboxes: a network namespace with the address that the CNI plugin gave it, held by a `pause` process.
+import { memoizeByIdentity } from '../../api/meta/memoize.ts';
 import type { PrivilegedHost, ProcessHandle } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { PodSandboxConfig } from '../../wire/cri.ts';
@@ -152,7 +153,7 @@ export class Sandboxes {
 
   #watchPause(id: string, pause: ProcessHandle): void {
     this.#pauses.set(id, pause);
-    this.#host.tasks.spawn(`wait pause ${id.slice(0, 8)}`, this.#waitFor(id, pause));
+    this.#host.tasks.spawn('wait for pause', this.#waitFor(id, pause));
   }
 
   *#waitFor(id: string, pause: ProcessHandle): Task<void> {
@@ -184,10 +185,10 @@ export class Sandboxes {
   }
 }
 
-function resolvConfText(dns: NonNullable<PodSandboxConfig['dns']>): string {
+const resolvConfText = memoizeByIdentity((dns: NonNullable<PodSandboxConfig['dns']>): string => {
   const lines = [];
   if (dns.searches.length > 0) lines.push(`search ${dns.searches.join(' ')}`);
   for (const server of dns.servers) lines.push(`nameserver ${server}`);
   if (dns.options.length > 0) lines.push(`options ${dns.options.join(' ')}`);
   return `${lines.join('\n')}\n`;
-}
+});

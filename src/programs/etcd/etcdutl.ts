@@ -13,7 +13,7 @@ import { readSnapshot, type SavedSnapshot } from './snapshot-file.ts';
 import { serverVersion } from './version.ts';
 import type { EtcdEvent } from './events.ts';
 import { Wal } from './wal.ts';
-import { weigh } from './weight.ts';
+import { checksumOf } from './weight.ts';
 
 class Failure extends Error {
   readonly exitCode: number;
@@ -83,7 +83,7 @@ function read(
   const own = readSnapshot(file);
   if (own === undefined) throw new Failure('invalid database');
   const state = own.data as ServerSnapshot;
-  return { state, sizeBytes: backendBytes(sizeOfStore(state.store)), hash: weigh(state).crc, hasHash: false };
+  return { state, sizeBytes: backendBytes(sizeOfStore(state.store)), hash: checksumOf(state), hasHash: false };
 }
 
 function sizeOfStore(snapshot: StoreSnapshot): number {
@@ -151,7 +151,7 @@ function* restore(host: Host, flags: Flags, args: readonly string[]): Task<void>
   }
   if (!flags.bool('skip-hash-check')) {
     if (!file.hasHash) throw new Failure('snapshot missing hash but --skip-hash-check=false');
-    const computed = weigh(file.state).crc;
+    const computed = checksumOf(file.state);
     if (computed !== file.hash) throw new Failure(`expected sha256 ${file.hash.toString(16)}, got ${computed.toString(16)}`);
   }
   const clusterId = clusterIdOf(members.map((each) => each.id));

@@ -10,7 +10,7 @@ import type { Peers } from './peers.ts';
 import { errors, EtcdError } from './errors.ts';
 import { keyOf, type MemberChange, type Proposal, type Request } from './request.ts';
 import type { Outcome } from './state.ts';
-import { weigh } from './weight.ts';
+import { bytesOf } from './weight.ts';
 
 /** Requests are rejected while more entries than this are committed but not applied. */
 const maxGapOfApplied = 5000;
@@ -38,7 +38,7 @@ export class Proposer {
 
   /** Proposes the request and returns the result of applying it on this member. Throws EtcdError. */
   *process(request: Request, timeoutMs = this.requestTimeoutMs): Task<unknown> {
-    const { bytes } = weigh(request);
+    const bytes = bytesOf(request);
     if (bytes > this.config.maxRequestBytes) throw new EtcdError(errors.requestTooLarge);
     return yield* this.await(timeoutMs, (id) => {
       const key = keyOf(request);

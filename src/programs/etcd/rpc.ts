@@ -13,7 +13,7 @@ import type { AlarmType } from './server-snapshot.ts';
 import type { EtcdServer } from './server.ts';
 import { versionOf } from './version.ts';
 import { WatchStream } from './watch.ts';
-import { weigh } from './weight.ts';
+import { bytesOf, checksumOf } from './weight.ts';
 
 const statusOf: Readonly<Record<RpcError['code'], number>> = {
   Unavailable: 503,
@@ -87,7 +87,7 @@ function* call(server: EtcdServer, method: string, body: unknown): Task<unknown>
     }
     case 'KV/Put':
       checkPut(body as PutRequest);
-      server.checkQuota(256 + weigh(body).bytes);
+      server.checkQuota(256 + bytesOf(body));
       return yield* server.process({ kind: 'put', body: body as PutRequest });
     case 'KV/DeleteRange':
       checkDelete(body as DeleteRangeRequest);
@@ -101,7 +101,7 @@ function* call(server: EtcdServer, method: string, body: unknown): Task<unknown>
         return server.applier.txn(txn);
       }
       const request = { kind: 'txn', body: txn } as const;
-      if (grows(request)) server.checkQuota(256 + weigh(txn).bytes);
+      if (grows(request)) server.checkQuota(256 + bytesOf(txn));
       return yield* server.process(request);
     }
     case 'KV/Compact':
@@ -197,7 +197,7 @@ function* maintenance(server: EtcdServer, method: string, body: unknown): Task<u
 
 function snapshot(server: EtcdServer): unknown {
   const state = server.snapshot();
-  return { header: server.header(), version: versionOf(server.host), snapshot: state, sizeBytes: dbSize(server), hash: weigh(state).crc };
+  return { header: server.header(), version: versionOf(server.host), snapshot: state, sizeBytes: dbSize(server), hash: checksumOf(state) };
 }
 
 interface AlarmRequest {

@@ -1,7 +1,7 @@
 // Snapshots on the disk, with their checksum: those of a member's own (member/snap) and those that `etcdctl snapshot save` writes.
 import type { Snapshot } from '../../raft/message.ts';
 import type { ServerSnapshot } from './server-snapshot.ts';
-import { weigh } from './weight.ts';
+import { checksumOf } from './weight.ts';
 
 interface SnapFile {
   readonly crc: number;
@@ -21,7 +21,7 @@ export function writeSnapshot(snapshot: Snapshot): SnapFile {
   // Few snapshots are ever read, so the checksum is computed on demand. It is that of the original, even if the file rots.
   return {
     get crc() {
-      return weigh(snapshot).crc;
+      return checksumOf(snapshot);
     },
     snapshot,
   };
@@ -30,5 +30,5 @@ export function writeSnapshot(snapshot: Snapshot): SnapFile {
 /** Returns undefined if the file is corrupt. */
 export function readSnapshot(file: unknown): Snapshot | undefined {
   const { crc, snapshot } = (file ?? {}) as Partial<SnapFile>;
-  return typeof snapshot === 'object' && crc === weigh(snapshot).crc ? snapshot : undefined;
+  return typeof snapshot === 'object' && crc === checksumOf(snapshot) ? snapshot : undefined;
 }

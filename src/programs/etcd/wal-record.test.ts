@@ -12,7 +12,7 @@ const contents: readonly WalContent[] = [
 
 function written(): WalRecord[] {
   let crc = 0;
-  return contents.map((content) => ({ content, crc: (crc = crcOf(crc, content)) }));
+  return contents.map((content) => ({ content, written: content, crc: (crc = crcOf(crc, content)) }));
 }
 
 /** Every copy of `value` in which one leaf is another one. */

@@ -129,7 +129,7 @@ export class Wal {
   private append(content: WalContent): void {
     this.crc = crcOf(this.crc, content);
     this.orDie('failed to save Raft hard state and entries', () =>
-      this.host.disk.append((this.segments.at(-1) as Segment).path, { crc: this.crc, content } satisfies WalRecord),
+      this.host.disk.append((this.segments.at(-1) as Segment).path, { crc: this.crc, content, written: content } satisfies WalRecord),
     );
   }
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { mixText, weigh } from './weight.ts';
+import { mixText, bytesOf, checksumOf } from './weight.ts';
 
 test('the checksum is CRC-32C', () => {
   // Of "123456789" with the usual inversions, as every table of CRCs has it.
@@ -11,8 +11,8 @@ test('checksums are equal for equal values and differ otherwise; the size is abo
   fc.assert(
     fc.property(fc.jsonValue({ maxDepth: 4 }), fc.jsonValue({ maxDepth: 4 }), (a, b) => {
       const copy = JSON.parse(JSON.stringify(a)) as unknown;
-      expect(weigh(copy)).toEqual(weigh(a));
-      if (JSON.stringify(a) !== JSON.stringify(b)) expect(weigh({ a, value: b }).crc).not.toBe(weigh({ a: b, value: a }).crc);
+      expect([bytesOf(copy), checksumOf(copy)]).toEqual([bytesOf(a), checksumOf(a)]);
+      if (JSON.stringify(a) !== JSON.stringify(b)) expect(checksumOf({ a, value: b })).not.toBe(checksumOf({ a: b, value: a }));
     }),
   );
   const pod = {
@@ -20,6 +20,6 @@ test('checksums are equal for equal values and differ otherwise; the size is abo
     spec: { containers: [{ name: 'nginx', image: 'nginx:1.27', ports: [{ containerPort: 80 }] }] },
   };
   const { length } = JSON.stringify(pod);
-  expect(weigh(pod).bytes).toBeGreaterThan(length * 0.8);
-  expect(weigh(pod).bytes).toBeLessThan(length * 1.2);
+  expect(bytesOf(pod)).toBeGreaterThan(length * 0.8);
+  expect(bytesOf(pod)).toBeLessThan(length * 1.2);
 });

@@ -1,12 +1,5 @@
-// Computes a value's size and checksum in one walk. Values are never changed, so all members share the recent results.
-import { IdentityCache } from '../../api/meta/memoize.ts';
-
-export interface Weight {
-  /** Approximate size as JSON. */
-  readonly bytes: number;
-  /** CRC-32C over its structure. */
-  readonly crc: number;
-}
+// The size and the checksum of a value. Values are never changed, so all members share the recent results.
+import { memoizeByIdentity } from '../../api/meta/memoize.ts';
 
 const table = new Uint32Array(256);
 for (let i = 0; i < 256; i++) {
@@ -52,77 +45,61 @@ const cachedFields: ReadonlySet<string> = new Set(['value', 'spec', 'fieldsV1', 
 /** Lists whose items are cached separately, because consecutive snapshots share them. */
 const cachedLists: ReadonlySet<string> = new Set(['versions', 'history']);
 
-const known = new IdentityCache<Weight>();
-let bytes = 0;
-
-export function weigh(value: unknown): Weight {
-  const outer = bytes;
-  if (typeof value !== 'object' || value === null) {
-    bytes = 0;
-    const weight = { crc: walk(0, value) >>> 0, bytes };
-    bytes = outer;
-    return weight;
-  }
-  const before = known.get(value);
-  if (before !== undefined) return before;
-  bytes = 0;
-  const crc = walkObject(0, value);
-  const weight = { bytes, crc: crc >>> 0 };
-  bytes = outer;
-  known.set(value, weight);
-  return weight;
+/** The approximate length of a value as JSON. */
+export function bytesOf(value: unknown): number {
+  return typeof value === 'object' && value !== null ? cachedBytes(value) : countBytes(value);
 }
 
-function walk(crc: number, value: unknown): number {
+const cachedBytes = memoizeByIdentity(countBytes);
+
+function countBytes(value: unknown): number {
+  if (typeof value === 'string') return value.length + 2;
+  if (typeof value === 'number') return value < 10 && value >= 0 ? 1 : 6;
+  if (typeof value !== 'object' || value === null) return value === undefined ? 0 : 4;
+  let bytes = 2;
+  if (Array.isArray(value)) for (const item of value) bytes += 1 + countBytes(item);
+  else
+    for (const key in value) {
+      const item = (value as Readonly<Record<string, unknown>>)[key];
+      if (item === undefined) continue;
+      bytes += key.length + 4 + (typeof item === 'object' && cachedFields.has(key) ? bytesOf(item) : countBytes(item));
+    }
+  return bytes;
+}
+
+/** CRC-32C over a value's structure. */
+export function checksumOf(value: unknown): number {
+  return (typeof value === 'object' && value !== null ? cachedChecksum(value) : mixValue(0, value)) >>> 0;
+}
+
+const cachedChecksum = memoizeByIdentity((value: object) => mixObject(0, value));
+
+function mixValue(crc: number, value: unknown): number {
   switch (typeof value) {
     case 'string':
-      bytes += value.length + 2;
       return mixText(mixByte(crc, 1), value);
     case 'number':
-      bytes += value < 10 && value >= 0 ? 1 : 6;
       return Number.isInteger(value) ? mixNumber(mixByte(crc, 2), value) : mixText(mixByte(crc, 3), String(value));
     case 'boolean':
-      bytes += 4;
       return mixByte(crc, value ? 4 : 5);
     case 'object':
-      if (value === null) {
-        bytes += 4;
-        return mixByte(crc, 6);
-      }
-      return walkObject(crc, value);
+      return value === null ? mixByte(crc, 6) : mixObject(crc, value);
     default:
       return mixByte(crc, 7);
   }
 }
 
-function mixWeight(crc: number, weight: Weight): number {
-  bytes += weight.bytes;
-  return mixNumber(crc, weight.crc);
-}
-
-function walkObject(crc: number, value: object): number {
-  bytes += 2;
-  if (Array.isArray(value)) {
-    let sum = mixByte(crc, 8);
-    for (const item of value) {
-      bytes++;
-      sum = walk(sum, item);
-    }
-    return mixByte(sum, 9);
-  }
+function mixObject(crc: number, value: object): number {
+  if (Array.isArray(value)) return mixByte(value.reduce<number>(mixValue, mixByte(crc, 8)), 9);
   let sum = mixByte(crc, 10);
-  const object = value as Readonly<Record<string, unknown>>;
-  for (const key in object) {
-    const item = object[key];
+  for (const key in value) {
+    const item = (value as Readonly<Record<string, unknown>>)[key];
     if (item === undefined) continue;
-    bytes += key.length + 4;
     sum = mixText(sum, key);
-    if (typeof item !== 'object' || item === null) sum = walk(sum, item);
-    else if (cachedFields.has(key)) sum = mixWeight(sum, weigh(item));
-    else if (cachedLists.has(key) && Array.isArray(item)) {
-      bytes += 2 + item.length;
-      for (const each of item) sum = mixWeight(sum, weigh(each));
-    } else sum = walkObject(sum, item);
+    if (typeof item !== 'object' || item === null) sum = mixValue(sum, item);
+    else if (cachedFields.has(key)) sum = mixNumber(sum, checksumOf(item));
+    else if (cachedLists.has(key) && Array.isArray(item)) for (const each of item) sum = mixNumber(sum, checksumOf(each));
+    else sum = mixObject(sum, item);
   }
   return mixByte(sum, 11);
 }

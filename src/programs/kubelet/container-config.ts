@@ -1,4 +1,5 @@
 // Builds the CRI sandbox and container configs from a pod spec.
+import { shared } from '../../api/meta/memoize.ts';
 import { merged } from '../../api/meta/merged.ts';
 import type { Container, Pod } from '../../api/generated/core-v1.ts';
 import { definedFields, nonEmpty, omitEmpty } from '../../api/meta/defined-fields.ts';
@@ -64,11 +65,11 @@ function makeDns(kubelet: Kubelet, pod: Pod): PodSandboxConfig['dns'] {
     : { servers: [], searches: [], options: [] };
   const options = (own?.options ?? []).map(({ name = '', value }) => (value === undefined ? name : `${name}:${value}`));
   const overridden = new Set((own?.options ?? []).map((option) => option.name));
-  return {
+  return shared({
     servers: [...base.servers, ...(own?.nameservers ?? [])],
     searches: [...base.searches, ...(own?.searches ?? [])],
     options: [...base.options.filter((option) => !overridden.has(option.split(':')[0] ?? '')), ...options],
-  };
+  });
 }
 
 /** Throws ConfigError. */
@@ -103,7 +104,7 @@ export function makeContainerConfig(
     command: expanded(container.command),
     args: expanded(container.args),
     ...definedFields({ workingDir: container.workingDir }),
-    env,
+    env: shared(env),
     mounts: owner.volumes.mountsFor(pod, container, podIP, values),
     labels: {
       [podNameLabel]: pod.metadata.name,
@@ -149,16 +150,16 @@ export function requireNonRoot(pod: Pod, container: Container, imageUid: number)
 /** The container's settings override the pod's. */
 function securityOf(pod: Pod, container: Container): Partial<ContainerConfig> {
   const own = container.securityContext ?? {};
-  const shared = pod.spec.securityContext ?? {};
-  const runAsUser = own.runAsUser ?? shared.runAsUser;
-  const hasSeccomp = own.privileged !== true && ((own.seccompProfile ?? shared.seccompProfile)?.type ?? 'Unconfined') !== 'Unconfined';
-  const runAsGroup = own.runAsGroup ?? shared.runAsGroup;
-  const groups = [...(shared.fsGroup === undefined ? [] : [shared.fsGroup]), ...(shared.supplementalGroups ?? [])];
+  const ofPod = pod.spec.securityContext ?? {};
+  const runAsUser = own.runAsUser ?? ofPod.runAsUser;
+  const hasSeccomp = own.privileged !== true && ((own.seccompProfile ?? ofPod.seccompProfile)?.type ?? 'Unconfined') !== 'Unconfined';
+  const runAsGroup = own.runAsGroup ?? ofPod.runAsGroup;
+  const groups = [...(ofPod.fsGroup === undefined ? [] : [ofPod.fsGroup]), ...(ofPod.supplementalGroups ?? [])];
   return definedFields({
     runAsUser,
     runAsGroup,
     supplementalGroups: nonEmpty(groups),
-    hasStrictGroups: shared.supplementalGroupsPolicy === 'Strict' || undefined,
+    hasStrictGroups: ofPod.supplementalGroupsPolicy === 'Strict' || undefined,
     hasSeccomp: hasSeccomp || undefined,
     readonlyRootfs: own.readOnlyRootFilesystem || undefined,
     noNewPrivs: own.allowPrivilegeEscalation === false || undefined,

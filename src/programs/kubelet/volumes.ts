@@ -196,8 +196,9 @@ export class PodVolumes {
     const files = yield* this.#projected.filesOf(pod, volume);
     const defaultMode = (volume.projected ?? volume.configMap ?? volume.secret ?? volume.downwardAPI)?.defaultMode ?? 0o644;
     for (const [name, { text, mode, uid }] of files) {
-      this.#write(`${path}/${name}`, text);
-      this.#setOwnership(pod, `${path}/${name}`, mode ?? defaultMode, uid);
+      const file = `${path}/${name}`;
+      this.#write(file, text);
+      this.#setOwnership(pod, file, mode ?? defaultMode, uid);
     }
     for (const old of this.#files) {
       if (!old.startsWith(`${path}/`) || files.has(old.slice(path.length + 1))) continue;

@@ -29,8 +29,10 @@ function mergeObject(target: JsonObject, patch: JsonObject, schema: PatchSchema 
     base = Object.fromEntries(Object.entries(target).filter(([key]) => keep.has(key)));
   }
   const result: MutableObject = merged(base, {});
-  let lost = false;
-  for (const [key, value] of Object.entries(patch)) {
+  let removed: string[] | undefined;
+  const keys = Object.keys(patch);
+  for (const key of keys) {
+    const value = patch[key] as Json;
     if (key === patchDirective || key === retainKeysDirective || key.startsWith(setElementOrder)) continue;
     if (key.startsWith(deleteFromPrimitiveList)) {
       const field = key.slice(deleteFromPrimitiveList.length);
@@ -45,14 +47,14 @@ function mergeObject(target: JsonObject, patch: JsonObject, schema: PatchSchema 
       continue;
     }
     if (value === null) {
-      lost = delete result[key];
+      (removed ??= []).push(key);
       continue;
     }
     const inner = schema?.field(key);
     const before = get(result, key);
     if (isObject(value)) {
       if (get(value, patchDirective) === 'delete' && Object.keys(value).length === 1) {
-        lost = delete result[key];
+        (removed ??= []).push(key);
         continue;
       }
       // A map with the strategy `replace` is not merged.
@@ -64,19 +66,22 @@ function mergeObject(target: JsonObject, patch: JsonObject, schema: PatchSchema 
     } else set(result, key, value);
   }
   // An order alone also orders a list of which nothing else changes.
-  for (const [key, value] of Object.entries(patch)) {
+  for (const key of keys) {
+    const value = patch[key];
     if (!key.startsWith(setElementOrder) || !isList(value)) continue;
     const field = key.slice(setElementOrder.length);
     const current = get(result, field);
     if (isList(current) && !Object.hasOwn(patch, field))
       set(result, field, ordered(current, value, current, schema?.field(field)?.patchMergeKey));
   }
-  // Copy it, because `delete` turns an object into a slow dictionary in V8.
-  return lost ? { ...result } : result;
+  return removed === undefined ? result : without(result, ...removed);
 }
 
-function without(object: JsonObject, key: string): JsonObject {
-  return Object.fromEntries(Object.entries(object).filter(([each]) => each !== key));
+/** Copies the other fields, because `delete` turns an object into a slow dictionary in V8. */
+function without(object: JsonObject, ...keys: readonly string[]): JsonObject {
+  const rest: MutableObject = {};
+  for (const key in object) if (!keys.includes(key)) set(rest, key, object[key] as Json);
+  return rest;
 }
 
 function mergeList(
@@ -86,8 +91,10 @@ function mergeList(
   order: readonly Json[] | undefined,
 ): readonly Json[] {
   const key = schema?.patchMergeKey;
-  if (schema === undefined || !schema.patchStrategy.includes('merge'))
-    return patch.filter((item) => !isObject(item) || get(item, patchDirective) === undefined);
+  if (schema === undefined || !schema.patchStrategy.includes('merge')) {
+    const items = patch.filter((item) => !isObject(item) || get(item, patchDirective) === undefined);
+    return items.length === patch.length ? patch : items;
+  }
   if (key === undefined) {
     const items = [...target];
     for (const item of patch) if (!items.some((each) => equal(each, item))) items.push(item);
@@ -129,7 +136,8 @@ function ordered(list: readonly Json[], order: readonly Json[], server: readonly
   };
   const wanted = rankIn(order);
   const serverRank = rankIn(server);
-  const named = list.filter((item) => wanted(item) >= 0).sort((a, b) => wanted(a) - wanted(b));
+  if (list.every((item, at) => wanted(item) === at)) return list.slice();
+  const named = list.filter((item) => wanted(item) >= 0).toSorted((a, b) => wanted(a) - wanted(b));
   const serverOnly = list.filter((item) => wanted(item) < 0);
   if (serverOnly.length === 0) return named;
   const result: Json[] = [];

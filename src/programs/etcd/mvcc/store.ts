@@ -3,7 +3,7 @@
 import type { KeyValue, RangeRequest } from '../../../wire/etcd-rpc.ts';
 import { KeyTree } from './key-tree.ts';
 import { errors, EtcdError } from '../errors.ts';
-import { weigh } from '../weight.ts';
+import { bytesOf, checksumOf } from '../weight.ts';
 
 /** One key and its versions, oldest first. A version whose `version` is 0 is a tombstone. */
 interface KeyRecord {
@@ -273,7 +273,7 @@ export class MvccStore {
       mix(kv.createRevision);
       mix(kv.modRevision);
       mix(kv.version);
-      mix(weigh(kv.value).crc);
+      mix(checksumOf(kv.value));
     });
     return hash >>> 0;
   }
@@ -290,7 +290,7 @@ export function backendBytes(bytes: number): number {
 
 /** bbolt keeps each version under its revision, with key, numbers and lease beside the value. */
 function sizeOf(kv: KeyValue): number {
-  return kv.version === 0 ? 64 : 64 + kv.key.length + weigh(kv.value).bytes;
+  return kv.version === 0 ? 64 : 64 + kv.key.length + bytesOf(kv.value);
 }
 
 function versionAt(record: KeyRecord, revision: number): KeyValue | undefined {

@@ -127,11 +127,10 @@ export class AdmissionChain implements Admission {
 
   /** Checks the namespace and waits briefly for the pod's service account. */
   *prepare(request: AdmissionRequest, remarks: RequestNotes): Task<void> {
-    for (const plugin of this.plugins) {
-      if (plugin === namespaceLifecycle && plugin.validateSlowly !== undefined && plugin.handles(request))
-        yield* plugin.validateSlowly(request, this.contextFor(remarks));
-      if (plugin === serviceAccount && plugin.handles(request)) yield* awaitAccount(request, this.shared);
-    }
+    const applies = (plugin: AdmissionPlugin): boolean => this.plugins.includes(plugin) && plugin.handles(request);
+    if (namespaceLifecycle.validateSlowly !== undefined && applies(namespaceLifecycle))
+      yield* namespaceLifecycle.validateSlowly(request, this.contextFor(remarks));
+    if (applies(serviceAccount)) yield* awaitAccount(request, this.shared);
   }
 
   private contextFor({ warnings, annotations }: RequestNotes): AdmissionContext {

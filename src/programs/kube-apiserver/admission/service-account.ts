@@ -108,10 +108,13 @@ function addVolume(spec: Fields, name: string, isNew: boolean): Fields {
   const mount = (container: Fields): Fields =>
     isMounted(container)
       ? container
-      : { ...container, volumeMounts: [...((container['volumeMounts'] ?? []) as readonly Fields[]), { name, readOnly: true, mountPath }] };
+      : {
+          ...container,
+          volumeMounts: ((container['volumeMounts'] ?? []) as readonly Fields[]).concat({ name, readOnly: true, mountPath }),
+        };
   const volume = { name, projected };
   return {
-    ...definedFields({ volumes: isNew ? [...((spec['volumes'] ?? []) as readonly Fields[]), volume] : undefined }),
+    ...definedFields({ volumes: isNew ? ((spec['volumes'] ?? []) as readonly Fields[]).concat(volume) : undefined }),
     containers: containersOf(spec, 'containers').map(mount),
     ...definedFields({ initContainers: hasItems(spec['initContainers']) ? containersOf(spec, 'initContainers').map(mount) : undefined }),
   };

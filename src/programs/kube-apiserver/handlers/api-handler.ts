@@ -278,7 +278,8 @@ export class ApiHandler {
 
   /** The object's name and namespace must match the path. A cluster-scoped object's namespace is cleared. */
   private checkNameMatchesPath(object: StoredObject, target: Target, name: string): StoredObject {
-    const { namespace: said = '', ...metadata } = object.metadata;
+    const { metadata } = object;
+    const said = metadata.namespace ?? '';
     const namespace = target.resource.declaration.namespaced ? target.namespace : '';
     if (name !== '' && !metadata.name)
       throw badRequest(`the name of the object (${name} based on URL) was undeterminable: name must be provided`);
@@ -287,7 +288,9 @@ export class ApiHandler {
     if (said !== '' && namespace !== '' && said !== namespace)
       throw badRequest('the namespace of the provided object does not match the namespace sent on the request');
     if (said === namespace) return object;
-    return namespace === '' ? { ...object, metadata } : withMeta(object, { namespace });
+    if (namespace !== '') return withMeta(object, { namespace });
+    const { namespace: _, ...clusterScoped } = metadata;
+    return { ...object, metadata: clusterScoped };
   }
 
   /** Notes in managedFields which fields this writer set. */

@@ -9,7 +9,7 @@ export function* convertVersions(resource: ServedResource, objects: readonly Sto
 }
 
 export function* readStorageForm(resource: ServedResource, object: StoredObject): Task<StoredObject> {
-  yield* convertVersions(resource, [object], 'served');
+  if (resource.prepare !== undefined) yield* resource.prepare([object], 'served');
   return fromStorageForm(resource, object);
 }
 
