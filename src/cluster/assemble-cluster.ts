@@ -31,7 +31,7 @@ import {
 } from './machine-files.ts';
 import { createTopology, type ClusterShape, type PresetName, type PresetOptions } from './presets/presets.ts';
 import { programs } from './programs.ts';
-import { etcdMachinesOf, controlPlaneMachines, nodesOf, type MachinePlan, type Topology } from './topology.ts';
+import { etcdMachinesOf, controlPlaneMachines, nodesOf, type MachinePlan, type Topology, firstBootMs } from './topology.ts';
 import { createCloudApi } from '../programs/cloud/cloud-api.ts';
 import { cloudMachine, createDataCenter } from './cloud/machines.ts';
 import type { RuntimeName } from '../wire/runtimes.ts';
@@ -60,6 +60,7 @@ export interface Cluster {
   readonly gateway: GatewayInbox;
 }
 
+const typhaKubeconfigPath = '/etc/calico/typha.conf';
 const defaultEpochMs = 1_767_225_600_000;
 
 /** Looks up a program that only a user starts (see tools.ts). */
@@ -192,7 +193,7 @@ function roleOptions(context: Context, plan: MachinePlan): MachineOptions {
     case 'worker':
       return {
         ...common,
-        firstBootMs: context.topology.podRouter === undefined ? 0 : 8000 + plan.slot * 5,
+        firstBootMs: firstBootMs(context.topology, plan),
         units: [...runtimeUnits(context), kubeletUnit(context, plan), ...networkUnits(context.topology, plan)],
         files: { ...files, ...nodeFiles(context, plan) },
       };
@@ -227,8 +228,15 @@ function roleOptions(context: Context, plan: MachinePlan): MachineOptions {
       if (plan.address === context.topology.podRouter)
         return {
           ...common,
-          units: [{ program: 'calico-node', args: [`--kubeconfig=${proxyKubeconfigPath}`] }],
-          files: { ...files, [proxyKubeconfigPath]: proxyConf(context) },
+          units: [
+            { program: 'calico-node', args: [`--kubeconfig=${proxyKubeconfigPath}`] },
+            { program: 'calico-typha', args: [`--kubeconfig=${typhaKubeconfigPath}`] },
+          ],
+          files: {
+            ...files,
+            [proxyKubeconfigPath]: proxyConf(context),
+            [typhaKubeconfigPath]: proxyConf(context, 'system:serviceaccount:kube-system:calico-node'),
+          },
         };
       return { ...common, files: { ...files, [edgeConfigPath]: edgeConfig(context.topology) } };
     default:

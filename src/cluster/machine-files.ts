@@ -166,9 +166,9 @@ export function nodeFiles({ topology, plan, signer }: Context, machine: MachineP
   return { ...files, ...preloadedImages(machine, topology) };
 }
 
-export function proxyConf({ plan, signer }: Pick<Context, 'topology' | 'plan' | 'signer'>): string {
-  const identity = issueLeaf(signer, 'ca', { commonName: 'system:kube-proxy', organizations: [], usages: ['client auth'] });
-  return kubeconfigFile({ server: `https://${plan.endpoint}`, ca: signer.authorities.ca.certificate, user: 'system:kube-proxy', identity });
+export function proxyConf({ plan, signer }: Pick<Context, 'topology' | 'plan' | 'signer'>, user = 'system:kube-proxy'): string {
+  const identity = issueLeaf(signer, 'ca', { commonName: user, organizations: [], usages: ['client auth'] });
+  return kubeconfigFile({ server: `https://${plan.endpoint}`, ca: signer.authorities.ca.certificate, user, identity });
 }
 
 export function controlPlaneFiles(context: Context, machine: MachinePlan): Record<string, unknown> {

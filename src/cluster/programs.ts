@@ -1,6 +1,7 @@
 // The programs that a cluster starts by itself. All others are in tools.ts.
 import '../api/cel/provide.ts';
 import type { Program } from '../kernel/host.ts';
+import { typha } from '../programs/calico/typha.ts';
 import { calicoNode } from '../programs/calico/calico-node.ts';
 import { cniCalico } from '../programs/calico/cni-calico.ts';
 import { calicoInstall, calicoInstallCni } from '../programs/calico/install-cni.ts';
@@ -25,6 +26,7 @@ export const programs: readonly Program[] = [
   calicoInstall,
   calicoInstallCni,
   calicoNode,
+  typha,
   cniCalico,
   containerd,
   coredns,

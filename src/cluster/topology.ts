@@ -74,3 +74,11 @@ export function workersOf(topology: Topology): readonly MachinePlan[] {
 export function nodesOf(topology: Topology): readonly MachinePlan[] {
   return topology.machines.filter((machine) => machine.role === 'worker' || (machine.role === 'master' && topology.controlPlaneHasNodes));
 }
+
+const joining = { workersPerWave: 20, fromMs: 20_000, everyMs: 100 };
+
+/** A large cluster starts with a few workers, so that it can be used early. The others join in waves (decision 230). */
+export function firstBootMs({ podRouter, bare }: Topology, worker: MachinePlan): number {
+  const wave = Math.floor(worker.slot / joining.workersPerWave);
+  return podRouter === undefined || bare === true || wave === 0 ? 0 : joining.fromMs + wave * joining.everyMs;
+}

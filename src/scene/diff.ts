@@ -1,5 +1,5 @@
 // Reversible, composable changes of the scene. A change set has each record at most once, with its value before (undefined: absent) and
-// after. SceneDiff is the wire form.
+// after. SceneDiff is the wire form, without the old values.
 import type { SceneDiff, SceneRecord } from './records.ts';
 
 export interface Change {
@@ -17,26 +17,22 @@ export function isEmptyDiff(diff: SceneDiff): boolean {
 export function toDiff(changes: Changes): SceneDiff {
   if (changes.size === 0) return emptyDiff;
   const added: SceneRecord[] = [];
-  const updated: [SceneRecord, SceneRecord][] = [];
+  const updated: SceneRecord[] = [];
   const removed: SceneRecord[] = [];
   for (const { before, after } of changes.values()) {
     if (before === undefined) {
       if (after !== undefined) added.push(after);
     } else if (after === undefined) removed.push(before);
-    else if (before !== after) updated.push([before, after]);
+    else if (before !== after) updated.push(after);
   }
   return { added, updated, removed };
-}
-
-export function reverseDiff(diff: SceneDiff): SceneDiff {
-  return { added: diff.removed, updated: diff.updated.map(([before, after]) => [after, before] as const), removed: diff.added };
 }
 
 /** Applies in place. */
 export function applyDiff(records: Map<string, SceneRecord>, diff: SceneDiff): void {
   for (const record of diff.removed) records.delete(record.id);
   for (const record of diff.added) records.set(record.id, record);
-  for (const [, after] of diff.updated) records.set(after.id, after);
+  for (const after of diff.updated) records.set(after.id, after);
 }
 
 /** Adds `later` to the earlier changes in `all`. A record that ends as it began is left out. */

@@ -145,6 +145,7 @@ export class Flow {
     const isFromUser = userAgent.startsWith('kubectl') || (this.isExternal && this.lead === undefined);
     const userKind = this.lead === undefined ? 'lead' : 'user';
     const kind = isFromUser && isWrite ? userKind : 'other';
+    if (!isFromUser && resource.startsWith('events')) return;
     const request: FlowRequest = { kind, verb, server: event.machine, resource, namespace, name, isStored: false, user: '', mutations: 0 };
     if (!isWrite) {
       if (!isFromUser || this.read === undefined || resource === '') return;
@@ -184,6 +185,7 @@ export class Flow {
   }
 
   private onStored(event: TraceEvent, key: string, change: WriteKind): void {
+    if (key.startsWith('/registry/events/') && this.lead?.isStored === true) return;
     const request = this.requests.findByWrite(event.machine, key, change);
     if (request === undefined) return;
     request.isStored = true;

@@ -20,6 +20,8 @@ export interface KeyEntry {
 
 /** Leases and counters change for ever: of those only the newest versions are kept. */
 const maxVersions = 400;
+/** A thousand nodes renew a hundred leases a second, so a store with this many keys keeps fewer. */
+const largeStore = { keys: 10_000, maxVersions: 16 };
 
 export class KeyStore {
   private readonly keys = new Map<string, KeyVersion[]>();
@@ -31,7 +33,9 @@ export class KeyStore {
     if (versions === undefined) this.keys.set(key, [version]);
     else {
       versions.push(version);
-      if (versions.length > maxVersions) versions.splice(1, maxVersions >> 1);
+      const keepsFewer = this.keys.size > largeStore.keys && key.startsWith('/registry/leases/kube-node-lease/');
+      const limit = keepsFewer ? largeStore.maxVersions : maxVersions;
+      if (versions.length > limit) versions.splice(1, limit >> 1);
     }
   }
 

@@ -143,9 +143,9 @@ export interface TrafficRecord {
 
 export type SceneRecord = MachineRecord | ProcessRecord | NodeRecord | PodRecord | ObjectRecord | WireRecord | FaultRecord | TrafficRecord;
 
-/** Reversible: applying `reverse(diff)` after `diff` gives the same scene. */
+/** How the shown scene changes. `updated` holds the new values. */
 export interface SceneDiff {
   readonly added: readonly SceneRecord[];
-  readonly updated: readonly (readonly [before: SceneRecord, after: SceneRecord])[];
+  readonly updated: readonly SceneRecord[];
   readonly removed: readonly SceneRecord[];
 }

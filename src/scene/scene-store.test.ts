@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { applyDiff, reverseDiff, toDiff, type Change } from './diff.ts';
+import { applyDiff, toDiff, type Change } from './diff.ts';
 import type { FaultRecord, SceneRecord } from './records.ts';
 import { SceneStore } from './scene-store.ts';
 
@@ -93,7 +93,7 @@ describe('the scene store', () => {
     expect(store.origin('fault:a')).toEqual({ created: 1, latest: 1 });
   });
 
-  it('has reversible diffs', () => {
+  it('has reversible changes', () => {
     const changes = new Map<string, Change>([
       ['fault:a', { before: undefined, after: record('a', 1) }],
       ['fault:b', { before: record('b', 1), after: record('b', 2) }],
@@ -104,7 +104,7 @@ describe('the scene store', () => {
     const diff = toDiff(changes);
     applyDiff(page, diff);
     expect(text(page.values())).toBe(text([record('a', 1), record('b', 2)]));
-    applyDiff(page, reverseDiff(diff));
+    applyDiff(page, toDiff(new Map([...changes].map(([id, change]) => [id, { before: change.after, after: change.before }]))));
     expect(text(page.values())).toBe(before);
   });
 });

@@ -1,4 +1,5 @@
 // The scene of one run. It receives every trace event and maintains the records, moments, flows and stories.
+import { memoize } from '../api/meta/memoize.ts';
 import type { EventId } from '../kernel/host.ts';
 import type { MessageEvent, TraceEvent } from '../kernel/world.ts';
 import type { Hop } from './flow/hop-list.ts';
@@ -76,7 +77,8 @@ export class Scene {
     const { type } = event.data;
     if (type === 'net.message') return this.seeMessage(event);
     const isRoot = type === 'shell.line' || type === 'gateway.request' || this.isInput(event);
-    const ofStore = type.startsWith('etcd.') || type.startsWith('apiserver.');
+    const source = sourceOf(type);
+    const ofStore = source === 'etcd' || source === 'apiserver';
     if (ofStore && event.process.includes('/')) {
       // `etcd/my-pod`: a store in a pod is a workload's own, its revisions are not the cluster's.
       this.trace.add(event, false);
@@ -88,7 +90,7 @@ export class Scene {
     context.event = event.id;
     if (isRoot) this.begin(event);
     this.wires.sweep(context);
-    this.fold(event, type);
+    this.fold(event, type, source);
     if (root !== 0) {
       const flow = this.flows.get(root);
       if (flow !== undefined && !isRoot) flow.see(event);
@@ -141,10 +143,9 @@ export class Scene {
     this.wires.identified(this.context, message.connection, name);
   }
 
-  private fold(event: TraceEvent, type: string): void {
+  private fold(event: TraceEvent, type: string, source: string): void {
     const { context } = this;
-    const dot = type.indexOf('.');
-    switch (type.slice(0, dot)) {
+    switch (source) {
       case 'net':
         if (type === 'net.dropped') break;
         foldKernel(context, this.wires, event);
@@ -183,13 +184,13 @@ export class Scene {
         break;
     }
     this.moments.see(event);
-    this.addToPodHistory(event);
+    if (podEventSources.has(source)) this.addToPodHistory(event);
   }
 
   /** Adds the event to the history of the pod that it names. */
   private addToPodHistory(event: TraceEvent): void {
     const { pod } = event.data as { readonly pod?: unknown };
-    if (typeof pod !== 'string' || !podEventTypes.test(event.data.type) || !isPermanent(event, event.data.type, 1)) return;
+    if (typeof pod !== 'string' || !isPermanent(event, event.data.type, 1)) return;
     let life = this.podHistories.get(pod);
     if (life === undefined) this.podHistories.set(pod, (life = []));
     life.push(event.id);
@@ -199,7 +200,7 @@ export class Scene {
   private foldStored(event: TraceEvent): void {
     for (const change of this.stored.fold(this.context, event)) {
       const { resource } = change.parts;
-      if (resource === 'leases' || resource === 'events' || resource === 'masterleases') continue;
+      if (resource === 'leases' || resource === 'masterleases') continue;
       this.interesting++;
       this.moments.changed(event, change);
       const root = this.trace.root(event.id);
@@ -264,8 +265,10 @@ export class Scene {
   }
 }
 
+/** `kubelet` for `kubelet.status`. */
+const sourceOf = memoize((type: string): string => type.slice(0, type.indexOf('.')));
 const noEvents: readonly TraceEvent[] = [];
-const podEventTypes = /^(scheduler|kubelet|containerd|calico)\./;
+const podEventSources = new Set(['scheduler', 'kubelet', 'containerd', 'calico']);
 const maxPodHistory = 60;
 
 /**

@@ -1,4 +1,4 @@
-// A compact store of all events: cause, root, time and type in typed arrays. The full event is kept only while it is recent, or
+// A compact store of all events: cause, root and type in typed arrays. The full event is kept only while it is recent, or
 // permanently if a chain or flow may need it.
 import type { EventId } from '../kernel/host.ts';
 import type { TraceEvent } from '../kernel/world.ts';
@@ -13,7 +13,6 @@ const maxKept = 200_000;
 interface Chunk {
   readonly causes: Int32Array;
   readonly roots: Int32Array;
-  readonly times: Float64Array;
   readonly types: Uint16Array;
 }
 
@@ -21,7 +20,6 @@ function newChunk(): Chunk {
   return {
     causes: new Int32Array(chunkSize),
     roots: new Int32Array(chunkSize),
-    times: new Float64Array(chunkSize),
     types: new Uint16Array(chunkSize),
   };
 }
@@ -45,10 +43,9 @@ export class TraceStore {
     const at = id & chunkMask;
     const inherited = cause === 0 ? 0 : this.root(cause);
     const root = isRoot ? id : inherited;
-    const { causes, roots, times, types } = this.chunk;
+    const { causes, roots, types } = this.chunk;
     causes[at] = cause;
     roots[at] = root;
-    times[at] = event.atMs;
     types[at] = this.code(event.data.type);
     this.recent[id & recentMask] = event;
     this.last = id;
@@ -86,9 +83,6 @@ export class TraceStore {
   }
   root(id: EventId): EventId {
     return this.chunks[id >> chunkBits]?.roots[id & chunkMask] ?? 0;
-  }
-  atMs(id: EventId): number {
-    return this.chunks[id >> chunkBits]?.times[id & chunkMask] ?? 0;
   }
   type(id: EventId): string {
     return this.typeNames[this.chunks[id >> chunkBits]?.types[id & chunkMask] ?? 0] ?? '';

@@ -15,9 +15,9 @@ export function newRun(preset: PresetName, seed = 1, nodes?: number): Run {
 
 /** Virtual milliseconds from the start. Bare machines have no cluster to wait for. */
 export function openingMs(preset: PresetName, nodes = 0): number {
-  // A large cluster is up after 20 s, and each further second takes a while to compute.
-  if (nodes > 100 && preset === 'default') return 25_000;
-  return preset === 'bare' ? 2000 : 60_000;
+  if (preset === 'bare') return 2000;
+  // A large cluster runs after 20 s. Most of its workers join from then on, while the user watches.
+  return nodes > 100 ? 20_000 : 60_000;
 }
 
 export interface Opening {

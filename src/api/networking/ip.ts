@@ -1,4 +1,5 @@
 // IP addresses and CIDRs as numbers: read as Go's netip does, printed in their canonical form.
+import { memoize } from '../meta/memoize.ts';
 import ipaddr from 'ipaddr.js';
 
 export interface Ip {
@@ -13,13 +14,13 @@ export interface Cidr {
 const widthOf = (family: 4 | 6): number => (family === 4 ? 32 : 128);
 
 /** Returns undefined if invalid. Leading zeros, zones and IPv4-mapped IPv6 are rejected. */
-export function parseIp(text: string): Ip | undefined {
+export const parseIp = memoize((text: string): Ip | undefined => {
   // ipaddr.js accepts more spellings than Go does: octal, hexadecimal, zones, long groups.
   const isStrict = /^((0|[1-9]\d{0,2})\.){3}(0|[1-9]\d{0,2})$/.test(text) || /^([\da-f]{0,4}:){2,8}[\da-f]{0,4}$/i.test(text);
   if (!isStrict || !ipaddr.isValid(text)) return undefined;
   const bytes = ipaddr.parse(text).toByteArray();
   return { family: bytes.length === 4 ? 4 : 6, bits: bytes.reduce((bits, byte) => (bits << 8n) | BigInt(byte), 0n) };
-}
+}, 1 << 15);
 
 export function parseCidr(text: string): Cidr | undefined {
   const slash = text.indexOf('/');

@@ -68,7 +68,7 @@ export class HeadlessPage implements LessonView {
         const { diff } = message.frame;
         for (const record of diff.removed) this.table.delete(record.id);
         for (const record of diff.added) this.table.set(record.id, record);
-        for (const [, after] of diff.updated) this.table.set(after.id, after);
+        for (const after of diff.updated) this.table.set(after.id, after);
         this.moments.push(...message.frame.moments);
         this.nowMs = message.frame.nowMs;
         break;

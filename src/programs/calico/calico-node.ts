@@ -35,7 +35,7 @@ export const calicoNode: Program = {
     // unit, it models a plain bridge network without policies.
     if (kubeconfig === undefined)
       os.onFirstEvent('apiserver.network-policy', () => {
-        host.tasks.spawn('policies', enforcePolicies(host as PrivilegedHost, client, node));
+        host.tasks.spawn('policies', enforcePolicies(host as PrivilegedHost, client, node, router));
       });
     const changes = host.tasks.mailbox<true>();
     nodes.onChange(({ type, object, old }) => {

@@ -4,7 +4,7 @@ import type { NetworkPolicy, NetworkPolicySpec } from '../../api/generated/netwo
 import { FilterTable } from '../../kernel/network/filter.ts';
 import { computeFilters, type PodEndpoint } from './policy-filters.ts';
 
-const pod = (namespace: string, name: string, address: string, isLocal = false): PodEndpoint => ({
+const pod = (namespace: string, name: string, address: string, isLocal = false): PodEndpoint & { readonly isLocal: boolean } => ({
   namespace,
   labels: { name },
   address,
@@ -43,7 +43,13 @@ function allowed(
   transport: 'tcp' | 'udp' = 'tcp',
 ): string {
   const table = new FilterTable();
-  table.set('calico', computeFilters({ policies, pods, namespaces }));
+  table.set(
+    'calico',
+    computeFilters(
+      { policies, pods, namespaces },
+      pods.filter(({ isLocal }) => isLocal),
+    ),
+  );
   const db = '10.244.1.2';
   return [...names]
     .filter(([other]) => other !== db)
@@ -111,7 +117,12 @@ describe('egress', () => {
 
 it('names the policies that select a pod, and guards only pods of the node', () => {
   const policies = [policyOf({ podSelector: {} }, 'all'), policyOf({}, 'a-db')];
-  expect(computeFilters({ policies, pods, namespaces }).map(({ address, ingress }) => [address, ingress?.policies])).toEqual([
+  expect(
+    computeFilters(
+      { policies, pods, namespaces },
+      pods.filter(({ isLocal }) => isLocal),
+    ).map(({ address, ingress }) => [address, ingress?.policies]),
+  ).toEqual([
     ['10.244.1.2', ['shop/a-db', 'shop/all']],
     ['10.244.1.3', ['shop/all']],
   ]);

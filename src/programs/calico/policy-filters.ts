@@ -1,4 +1,5 @@
 // Compiles NetworkPolicies for one node into a packet filter for each selected pod. Pure.
+import { memoizeByIdentity } from '../../api/meta/memoize.ts';
 import { ascending } from '../../api/meta/order.ts';
 import type { LabelSelector } from '../../api/generated/meta-v1.ts';
 import type { NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort } from '../../api/generated/networking-v1.ts';
@@ -11,7 +12,6 @@ export interface PodEndpoint {
   readonly namespace: string;
   readonly labels: Labels;
   readonly address: string;
-  readonly isLocal: boolean;
   readonly ports: readonly { readonly name: string; readonly transport: string; readonly port: number }[];
 }
 
@@ -26,11 +26,10 @@ const nameOf = ({ metadata }: NetworkPolicy): string => `${metadata.namespace ??
 const transportOf = ({ protocol }: NetworkPolicyPort): string => (protocol ?? 'TCP').toLowerCase();
 
 /** Filters of the local pods, by address. A pod that no policy selects has none. */
-export function computeFilters(state: PolicyState): readonly PacketFilter[] {
-  const compiler = new PolicyCompiler(state);
+export function computeFilters(state: PolicyState, localPods: readonly PodEndpoint[]): readonly PacketFilter[] {
+  const compiler = compilerOf(state);
   const filters: PacketFilter[] = [];
-  for (const pod of state.pods) {
-    if (!pod.isLocal) continue;
+  for (const pod of localPods) {
     const ingress = compiler.chain(pod, 'Ingress');
     const egress = compiler.chain(pod, 'Egress');
     if (ingress === undefined && egress === undefined) continue;
@@ -39,10 +38,13 @@ export function computeFilters(state: PolicyState): readonly PacketFilter[] {
   return filters.sort((a, b) => ascending(a.address, b.address));
 }
 
+/** Nodes that get the same state from Typha share the sets of addresses. */
+const compilerOf = memoizeByIdentity((state: PolicyState) => new PolicyCompiler(state));
+
 class PolicyCompiler {
   readonly #state: PolicyState;
   readonly #byNamespace = new Map<string, NetworkPolicy[]>();
-  /** Addresses by selector: many rules ask for the same pods. */
+  /** Addresses by selector or named port: many rules ask for the same pods. */
   readonly #addresses = new Map<string, ReadonlySet<string>>();
 
   constructor(state: PolicyState) {
@@ -80,12 +82,18 @@ class PolicyCompiler {
   #egressRule(pod: PodEndpoint, to: readonly NetworkPolicyPeer[], ports: readonly NetworkPolicyPort[]): FilterRule {
     const ofPeers = (port: NetworkPolicyPort): readonly FilterPort[] => {
       const transport = transportOf(port);
-      const sockets = this.#state.pods.flatMap((each) =>
-        each.ports
-          .filter((named) => named.name === port.port && named.transport === transport)
-          .map((named) => `${each.address}:${named.port}`),
+      const sockets = this.#cached(
+        [transport, port.port],
+        () =>
+          new Set(
+            this.#state.pods.flatMap((each) =>
+              each.ports
+                .filter((named) => named.name === port.port && named.transport === transport)
+                .map((named) => `${each.address}:${named.port}`),
+            ),
+          ),
       );
-      return [{ transport: transport as Transport, sockets: new Set(sockets) }];
+      return [{ transport: transport as Transport, sockets }];
     };
     return this.#rule(pod, to, ports, ofPeers);
   }
@@ -105,13 +113,19 @@ class PolicyCompiler {
   #peer(namespace: string, peer: NetworkPolicyPeer): FilterPeer {
     if (peer.ipBlock !== undefined) return { cidr: peer.ipBlock.cidr, except: peer.ipBlock.except ?? [] };
     const inNamespace = peer.namespaceSelector === undefined ? namespace : undefined;
-    const key = JSON.stringify([inNamespace, peer.namespaceSelector, peer.podSelector]);
-    let addresses = this.#addresses.get(key);
-    if (addresses === undefined) {
-      addresses = this.#select(inNamespace, peer.namespaceSelector, peer.podSelector ?? {});
-      this.#addresses.set(key, addresses);
-    }
-    return { addresses };
+    const { namespaceSelector, podSelector = {} } = peer;
+    return {
+      addresses: this.#cached([inNamespace, namespaceSelector, podSelector], () =>
+        this.#select(inNamespace, namespaceSelector, podSelector),
+      ),
+    };
+  }
+
+  #cached(question: readonly unknown[], compute: () => ReadonlySet<string>): ReadonlySet<string> {
+    const key = JSON.stringify(question);
+    const addresses = this.#addresses.get(key) ?? compute();
+    this.#addresses.set(key, addresses);
+    return addresses;
   }
 
   #select(inNamespace: string | undefined, namespaceSelector: LabelSelector | undefined, podSelector: LabelSelector): ReadonlySet<string> {

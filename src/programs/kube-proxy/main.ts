@@ -19,7 +19,7 @@ import type { KubeProxyEvent } from './events.ts';
 import { computeHealthPorts, HealthPorts } from './health-ports.ts';
 import { answerMetrics } from './metrics.ts';
 import { renderRules } from '../../wire/service-rules.ts';
-import { changedNames, computeRules } from './rules.ts';
+import { changedNames, computeRules, countEndpoints } from './rules.ts';
 import { UserspaceProxy } from './userspace.ts';
 import { createEventRecorder } from '../../client/event-recorder.ts';
 
@@ -111,7 +111,7 @@ export const kubeProxy: Program = {
           node: config.nodeName,
           mode: config.mode,
           services: new Set(next.map((rule) => rule.name)).size,
-          endpoints: new Set(next.flatMap((rule) => rule.backends)).size,
+          endpoints: countEndpoints(next),
           changes: changed,
         });
       }

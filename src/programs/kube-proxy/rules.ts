@@ -1,4 +1,5 @@
 // Which NAT rules a node needs for the cluster's Services. Pure.
+import { memoizeByIdentity } from '../../api/meta/memoize.ts';
 import { ascending } from '../../api/meta/order.ts';
 import { sameJson } from '../../api/meta/equality.ts';
 import type { Service, ServicePort } from '../../api/generated/core-v1.ts';
@@ -130,4 +131,13 @@ export function changedNames(before: readonly NatService[], after: readonly NatS
   const changed = after.filter((rule) => !sameJson(old.get(keyOf(rule)), rule));
   const removed = before.filter((rule) => !present.has(keyOf(rule)));
   return [...new Set([...changed, ...removed].map(({ name }) => name))];
+}
+
+const setOf = memoizeByIdentity((backends: readonly string[]) => new Set(backends));
+
+/** The number of different backends. All nodes share the work for the largest Service. */
+export function countEndpoints(rules: readonly NatService[]): number {
+  const [largest = [], ...others] = [...new Set(rules.map(({ backends }) => backends))].sort((a, b) => b.length - a.length);
+  const known = setOf(largest);
+  return known.size + new Set(others.flat().filter((backend) => !known.has(backend))).size;
 }

@@ -28,7 +28,7 @@ export const writeVerbs = new Set(['create', 'update', 'patch', 'delete', 'delet
 /** Whether the request may still write this etcd key. */
 export function mayWrite({ isStored, resource, namespace, name }: FlowRequest, key: KeyParts | undefined): boolean {
   if (isStored || key === undefined || (name !== '' && name !== key.name)) return false;
-  return namespace === key.namespace && resource.split(/[./]/)[0] === key.resource;
+  return namespace === key.namespace && resource.startsWith(key.resource) && resource.split(/[./]/)[0] === key.resource;
 }
 
 export class FlowRequests {

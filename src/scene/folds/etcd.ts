@@ -21,7 +21,7 @@ export interface ObjectChange {
   readonly after: Stored | null;
 }
 
-const undrawn = new Set(['events', 'masterleases', 'ranges']);
+const undrawn = new Set(['masterleases', 'ranges']);
 
 export class StoreFold {
   private revision = 0;
@@ -54,6 +54,8 @@ export class StoreFold {
       const after = change.value as Stored | null;
       const before = change.prev as Stored | null;
       this.keys.put(change.key, { revision: data.revision, atMs: event.atMs, value: after, event: event.id });
+      // Half of all writes are Events, which are neither drawn nor told.
+      if (change.key.startsWith('/registry/events/')) continue;
       const parts = parseKey(change.key, after ?? before);
       if (parts === undefined) continue;
       all.push({ parts, key: change.key, before, after });

@@ -31,6 +31,7 @@ function namesOf(context: FoldContext): Map<string, string> {
 
 export function foldEtcd(context: FoldContext, event: TraceEvent): void {
   const data = event.data as EtcdEvent;
+  if (data.type === 'etcd.proposed') return;
   const record = process(context, event);
   if (record === undefined) return;
   const raft = record.raft ?? noRaft;

@@ -43,7 +43,7 @@ describe('scene store', () => {
   test('a pod that is bound moves from waiting to its node', () => {
     const room = createSceneStore();
     room.restart([pod('a', '')]);
-    room.applyFrame([{ ...none, updated: [[pod('a', ''), pod('a', 'n')]] }], 0);
+    room.applyFrame([{ ...none, updated: [pod('a', 'n')] }], 0);
     const { podsByNode } = room.store.getState();
     expect([podsByNode.get('')?.length, podsByNode.get('n')?.length]).toEqual([0, 1]);
   });
@@ -60,8 +60,8 @@ describe('scene store', () => {
     const room = createSceneStore();
     room.restart([pod('a', 'n')]);
     const after = pod('a', 'n', { mark: 'failing' });
-    room.applyFrame([{ added: [pod('b', 'n')], updated: [[pod('a', 'n'), after]], removed: [] }], 0);
-    room.applyFrame([{ added: [], updated: [[after, pod('a', 'n')]], removed: [pod('b', 'n')] }], 0);
+    room.applyFrame([{ added: [pod('b', 'n')], updated: [after], removed: [] }], 0);
+    room.applyFrame([{ added: [], updated: [pod('a', 'n')], removed: [pod('b', 'n')] }], 0);
     expect([...room.store.getState().pods.values()]).toEqual([pod('a', 'n')]);
   });
 });

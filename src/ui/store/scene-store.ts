@@ -141,7 +141,7 @@ export function createSceneStore() {
     for (const diff of diffs) {
       for (const record of diff.removed) drop(record);
       for (const record of diff.added) put(record);
-      for (const [, after] of diff.updated) put(after);
+      for (const after of diff.updated) put(after);
     }
 
     if (touchedMachines.size > 0) {

@@ -35,6 +35,7 @@ export function startDisruptionController(context: ControllerContext): void {
   });
 
   function* reconcile(key: string): Task<void> {
+    yield* context.workOn(budgets.get(key)?.status?.expectedPods ?? 0);
     const budget = budgets.get(key);
     if (budget === undefined) return;
     const covered = pods.list(budget.metadata.namespace).filter((pod) => covers(budget, pod) && isActive(pod));

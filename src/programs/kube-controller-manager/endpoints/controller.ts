@@ -1,6 +1,6 @@
 // The endpoints controller, kept for old clients: new ones read EndpointSlices.
+import { sameJson } from '../../../api/meta/equality.ts';
 import type { Pod, Service, Endpoints } from '../../../api/generated/core-v1.ts';
-import { canonicalText } from '../../../api/meta/hash.ts';
 import { matchesMap } from '../../../api/meta/labels.ts';
 import { headlessLabel } from '../../../api/meta/well-known.ts';
 import { ignoring, isAlreadyExists, isNamespaceTerminating, isNotFound } from '../../../client/api-error.ts';
@@ -11,8 +11,9 @@ import type { Task } from '../../../kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { splitKey } from '../shared/objects.ts';
 import { selectsPods, TriggerTimes, watchPods } from '../shared/service-pods.ts';
-import { computeSubsets } from './decide.ts';
+import { computeSubsets, truncateSubsets } from './decide.ts';
 
+const overCapacity = 'endpoints.kubernetes.io/over-capacity';
 const managedBy = 'endpoints.kubernetes.io/managed-by';
 
 export function startEndpointsController(context: ControllerContext): void {
@@ -29,6 +30,7 @@ export function startEndpointsController(context: ControllerContext): void {
   });
 
   function* reconcile(key: string): Task<void> {
+    yield* context.workOn(times.podCount(key));
     const { namespace, name } = splitKey(key);
     const service = services.get(key);
     const existing = endpoints.get(key);
@@ -41,22 +43,26 @@ export function startEndpointsController(context: ControllerContext): void {
     }
     if (!selectsPods(service)) return;
     const mine = pods.list(namespace).filter((pod) => matchesMap(service.spec.selector, pod.metadata.labels));
-    const subsets = computeSubsets(service, mine);
+    const all = computeSubsets(service, mine);
+    const subsets = truncateSubsets(all);
+    const { [overCapacity]: oldMark, ...annotations }: Record<string, string> = existing?.metadata.annotations ?? {};
+    if (subsets !== all) annotations[overCapacity] = 'truncated';
     const annotate = times.annotate(key, service, mine);
     const labels: Record<string, string> = { ...service.metadata.labels, [managedBy]: 'endpoint-controller' };
     if (service.spec.clusterIP === 'None') labels[headlessLabel] = '';
     else delete labels[headlessLabel];
     if (
       existing !== undefined &&
-      canonicalText(existing.subsets ?? []) === canonicalText(subsets) &&
-      canonicalText(existing.metadata.labels ?? {}) === canonicalText(labels)
+      oldMark === annotations[overCapacity] &&
+      sameJson(existing.subsets ?? [], subsets) &&
+      sameJson(existing.metadata.labels ?? {}, labels)
     )
       return;
     const wanted: Endpoints = {
       ...existing,
       apiVersion: 'v1',
       kind: 'Endpoints',
-      metadata: { ...existing?.metadata, name, namespace, labels, annotations: annotate(existing?.metadata.annotations) },
+      metadata: { ...existing?.metadata, name, namespace, labels, annotations: annotate(annotations) },
       subsets,
     };
     try {

@@ -7,7 +7,7 @@ import { addressOf, findPort, canBeEndpoint } from '../shared/service-pods.ts';
 import { isReady, isTerminating } from '../shared/pods.ts';
 
 /** At most this many addresses; more are cut, and an annotation says so. */
-export const capacity = 1000;
+const capacity = 1000;
 
 export function computeSubsets(service: Service, pods: readonly Pod[]): readonly EndpointSubset[] {
   const family = service.spec.ipFamilies?.[0] ?? 'IPv4';
@@ -20,7 +20,7 @@ export function computeSubsets(service: Service, pods: readonly Pod[]): readonly
       ...definedFields({ hostname: hostnameFor(pod, service), nodeName: pod.spec.nodeName }),
       targetRef: { kind: 'Pod', namespace: pod.metadata.namespace ?? '', name: pod.metadata.name, uid: pod.metadata.uid ?? '' },
     };
-    const key = canonicalText(ports);
+    const key = JSON.stringify(ports);
     let group = groups.get(key);
     if (group === undefined) groups.set(key, (group = { ports, ready: [], notReady: [] }));
     (service.spec.publishNotReadyAddresses === true || isReady(pod) ? group.ready : group.notReady).push(address);
@@ -50,6 +50,32 @@ export function computeSubsets(service: Service, pods: readonly Pod[]): readonly
       }),
     )
     .sort((left, right) => ascending(canonicalText(left), canonicalText(right)));
+}
+
+/** Cuts the subsets to 1,000 addresses, ready ones first and each subset in proportion. Returns `subsets` itself if they fit. */
+export function truncateSubsets(subsets: readonly EndpointSubset[]): readonly EndpointSubset[] {
+  const ready = subsets.map(({ addresses = [] }) => addresses);
+  const notReady = subsets.map(({ notReadyAddresses = [] }) => notReadyAddresses);
+  if (countAll(ready) + countAll(notReady) <= capacity) return subsets;
+  const keptReady = cutTo(capacity, ready);
+  const keptNotReady = cutTo(capacity - countAll(keptReady), notReady);
+  return subsets
+    .map(({ ports }, at) => omitEmpty({ addresses: keptReady[at], notReadyAddresses: keptNotReady[at], ports }))
+    .filter(({ addresses, notReadyAddresses }) => (addresses ?? notReadyAddresses) !== undefined);
+}
+
+type AddressLists = readonly (readonly EndpointAddress[])[];
+
+const countAll = (lists: AddressLists): number => lists.reduce((sum, { length }) => sum + length, 0);
+
+function cutTo(limit: number, lists: AddressLists): AddressLists {
+  const total = Math.max(1, countAll(lists));
+  let room = limit;
+  return lists.map((list) => {
+    const kept = list.slice(0, Math.min(room, Math.ceil((list.length * limit) / total)));
+    room -= kept.length;
+    return kept;
+  });
 }
 
 export function hostnameFor(pod: Pod, service: Service): string | undefined {

@@ -1,7 +1,7 @@
 // The EndpointSlice controller: lists each Service's pods in the slices that kube-proxy and CoreDNS read.
+import { sameJson } from '../../../api/meta/equality.ts';
 import type { Node, Pod, Service } from '../../../api/generated/core-v1.ts';
 import type { EndpointSlice } from '../../../api/generated/discovery-v1.ts';
-import { canonicalText } from '../../../api/meta/hash.ts';
 import { matchesMap } from '../../../api/meta/labels.ts';
 import { headlessLabel, serviceNameLabel, sliceManagerLabel } from '../../../api/meta/well-known.ts';
 import { isNamespaceTerminating, isNotFound } from '../../../client/api-error.ts';
@@ -41,18 +41,13 @@ export function startEndpointSliceController(context: ControllerContext): void {
         queue.add(service);
       }
     } else if (ours === undefined || version > ours) {
-      if (
-        type === 'update' &&
-        old !== undefined &&
-        canonicalText(old.endpoints) === canonicalText(object.endpoints) &&
-        canonicalText(old.ports) === canonicalText(object.ports)
-      )
-        return;
+      if (type === 'update' && old !== undefined && sameJson(old.endpoints, object.endpoints) && sameJson(old.ports, object.ports)) return;
       queue.add(service);
     }
   });
 
   function* reconcile(key: string): Task<void> {
+    yield* context.workOn(times.podCount(key));
     const { namespace } = splitKey(key);
     const service = services.get(key);
     if (service === undefined) {

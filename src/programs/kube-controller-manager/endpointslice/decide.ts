@@ -1,5 +1,6 @@
 // EndpointSlices of a Service: every endpoint with its conditions, a hundred to a slice. Existing slices are kept as they are where
 // possible. Pure.
+import { sameJson } from '../../../api/meta/equality.ts';
 import type { Node, Pod, Service } from '../../../api/generated/core-v1.ts';
 import type { Endpoint, EndpointSlice, EndpointPort } from '../../../api/generated/discovery-v1.ts';
 import { definedFields } from '../../../api/meta/defined-fields.ts';
@@ -35,7 +36,7 @@ export function computeGroups(service: Service, pods: readonly Pod[], node: (nam
             protocol: port.protocol ?? 'TCP',
           });
       }
-      const key = addressType + canonicalText(ports);
+      const key = addressType + JSON.stringify(ports);
       let group = groups.get(key);
       if (group === undefined) groups.set(key, (group = { addressType, ports, endpoints: [] }));
       const serving = isReady(pod);
@@ -110,11 +111,7 @@ function keepPlaceholders(
       continue;
     }
     remove.splice(remove.indexOf(kept), 1);
-    if (
-      (kept.endpoints ?? []).length > 0 ||
-      (kept.ports ?? []).length > 0 ||
-      canonicalText(kept.metadata.labels ?? {}) !== canonicalText(labels)
-    ) {
+    if ((kept.endpoints ?? []).length > 0 || (kept.ports ?? []).length > 0 || !sameJson(kept.metadata.labels ?? {}, labels)) {
       update.push({ ...kept, metadata: { ...kept.metadata, labels }, endpoints: null, ports: null });
     }
   }
@@ -141,11 +138,13 @@ function reconcileGroup(
         continue;
       }
       waiting.delete(key);
-      if (canonicalText(old) !== canonicalText(now)) changed = true;
-      endpoints.push(now);
+      const isSame = sameJson(old, now);
+      if (!isSame) changed = true;
+      // The revisions of a slice share their unchanged endpoints.
+      endpoints.push(isSame ? old : now);
     }
     if (endpoints.length === 0 && (slice.endpoints ?? []).length > 0 && slices.length > 1) remove.push(slice);
-    else kept.push({ slice, endpoints, changed: changed || canonicalText(slice.metadata.labels ?? {}) !== canonicalText(labels) });
+    else kept.push({ slice, endpoints, changed: changed || !sameJson(slice.metadata.labels ?? {}, labels) });
   }
   const rest = [...waiting.values()];
   // First fill the slices that change anyway, then the fullest slice with room for the rest.

@@ -68,6 +68,7 @@ export function startJobController(context: ControllerContext): void {
   });
 
   function* reconcile(key: string): Task<void> {
+    yield* context.workOn(jobs.get(key)?.status?.active ?? 0);
     if (key.startsWith('orphan:')) return yield* releaseOrphan(key.slice('orphan:'.length));
     const job = jobs.get(key);
     if (job === undefined) {

@@ -93,7 +93,8 @@ function start(context: ControllerContext, flavour: ReplicatedKind): void {
   });
 
   function* reconcile(key: string): Task<void> {
-    yield* context.workOn(sets.get(key)?.status?.replicas ?? 0);
+    const { replicas = 0, terminatingReplicas = 0 } = sets.get(key)?.status ?? {};
+    yield* context.workOn(replicas + terminatingReplicas);
     const set = sets.get(key);
     if (set === undefined) {
       expectations.forget(key);

@@ -74,6 +74,7 @@ export function startResourceQuotaController(context: ControllerContext): void {
   }
 
   function* reconcile(key: string): Task<void> {
+    yield* context.workOn(pods.list(splitKey(key).namespace).length);
     const quota = quotas.get(key);
     if (quota === undefined) return;
     queue.addAfter(key, resyncMs);

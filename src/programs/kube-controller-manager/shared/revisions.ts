@@ -1,4 +1,5 @@
 // ControllerRevisions: the history of templates that DaemonSets and StatefulSets keep.
+import { sameJson } from '../../../api/meta/equality.ts';
 import type { ControllerRevision } from '../../../api/generated/apps-v1.ts';
 import type { PodTemplateSpec } from '../../../api/generated/core-v1.ts';
 import { canonicalText, computePodTemplateHash } from '../../../api/meta/hash.ts';
@@ -20,7 +21,7 @@ function templateData(template: PodTemplateSpec): { readonly spec: { readonly te
 }
 
 export function sameData(revision: ControllerRevision, template: PodTemplateSpec): boolean {
-  return canonicalText(revision.data) === canonicalText({ spec: { template: { ...template, $patch: 'replace' } } });
+  return sameJson(revision.data, { spec: { template: { ...template, $patch: 'replace' } } });
 }
 
 export interface RevisionRequest {

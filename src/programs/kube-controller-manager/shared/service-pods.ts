@@ -1,8 +1,8 @@
 // Shared by Endpoints and EndpointSlices: which pods stand behind a Service, on which ports, and in what state.
+import { sameJson } from '../../../api/meta/equality.ts';
 import type { Pod, Service } from '../../../api/generated/core-v1.ts';
 import { matchesMap } from '../../../api/meta/labels.ts';
 import type { Informer, WorkQueue } from '../../../client/contract.ts';
-import { canonicalText } from '../../../api/meta/hash.ts';
 import { findCondition } from '../../../api/meta/conditions.ts';
 import { keyOf } from '../../../client/informer.ts';
 import { isReady, isTerminal, isTerminating } from './pods.ts';
@@ -42,9 +42,7 @@ export function watchPods(pods: Informer<Pod>, services: Informer<Service>, queu
   };
   pods.onChange(({ object, old }) => {
     if (old === undefined) return wake(object);
-    const labels =
-      old.metadata.labels !== object.metadata.labels &&
-      canonicalText(old.metadata.labels ?? {}) !== canonicalText(object.metadata.labels ?? {});
+    const labels = old.metadata.labels !== object.metadata.labels && !sameJson(old.metadata.labels ?? {}, object.metadata.labels ?? {});
     if (!labels && !changesEndpoint(old, object)) return;
     wake(object);
     if (labels) wake(old);
@@ -88,6 +86,11 @@ export class TriggerTimes {
             .map(([, time]) => time)
             .sort();
     return ({ [triggerTime]: _old, ...rest } = {}) => (first === undefined ? rest : { ...rest, [triggerTime]: first });
+  }
+
+  /** How many pods the Service had at its last sync. */
+  podCount(key: string): number {
+    return (this.seen.get(key)?.size ?? 1) - 1;
   }
 
   forget(key: string): void {

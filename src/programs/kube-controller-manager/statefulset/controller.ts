@@ -41,6 +41,7 @@ export function startStatefulSetController(context: ControllerContext): void {
   });
 
   function* reconcile(key: string): Task<void> {
+    yield* context.workOn(sets.get(key)?.status?.replicas ?? 0);
     const set = sets.get(key);
     if (set === undefined || set.metadata.deletionTimestamp !== undefined) return;
     const reference = ownerRef(set, apiVersion, 'StatefulSet');
