@@ -70,6 +70,20 @@ describe('EKS', () => {
     until('kubectl get pv,volumeattachments', /No resources/);
     expect(sh('aws ec2 describe-volumes')).not.toContain('pvc-');
   });
+
+  it('gives up on a node that does not register in 15 minutes, and backs off', () => {
+    const { sh, pass, world } = on('eks');
+    sh('kubectl delete deploy,svc --all; kubectl create deployment big --image=nginx --replicas=0');
+    sh('kubectl set resources deploy big --requests=cpu=1; kubectl scale deploy big --replicas=4; sleep 20');
+    const instance = /ip-\S+/.exec(sh('aws ec2 describe-instances | grep pending'))?.[0] ?? '';
+    world.addFault('no route', { kind: 'cut', from: [instance], to: ['*'] });
+    pass(930);
+    expect(sh('kubectl get events -n kube-system | grep configmap/')).toMatch(
+      /ScaleUpTimedOut .* register within 15m[^]*DeleteUnregistered/,
+    );
+    expect(sh('kubectl get events')).toContain("pod didn't trigger scale-up: 1 in backoff after failed scale-up");
+    expect(sh('kubectl get cm -n kube-system cluster-autoscaler-status -o yaml')).toMatch(/cloudProviderTarget: 3[^]*status: Backoff/);
+  });
 });
 
 describe('AKS', () => {

@@ -4,7 +4,7 @@ import type { Node, PersistentVolume, PersistentVolumeClaim, Pod, Taint } from '
 import type { PodDisruptionBudget } from '../../api/generated/policy-v1.ts';
 import { findCondition } from '../../api/meta/conditions.ts';
 import type { ApiObject } from '../../api/meta/object.ts';
-import { parseTime } from '../../api/meta/time.ts';
+import { formatDuration, parseTime } from '../../api/meta/time.ts';
 import type { StorageClass } from '../../api/generated/storage-v1.ts';
 import { printYaml } from '../../api/yaml/print-yaml.ts';
 import { attempt, cloudController, hasTaint, logRefusal, setTaint, type CloudContext } from '../../client/cloud-controller.ts';
@@ -13,10 +13,11 @@ import { createEventRecorder, type EventRecorder } from '../../client/event-reco
 import { keyOf, startInformer, waitForSync } from '../../client/informer.ts';
 import { refs, v1 } from '../../client/resources.ts';
 import type { Task } from '../../kernel/task.ts';
-import { CloudError, type NodeGroup } from '../../wire/cloud.ts';
+import { CloudError, type Instance, type NodeGroup } from '../../wire/cloud.ts';
 import { VolumeBinder } from '../kube-scheduler/volumes.ts';
 import { computeUtilization, decideScaleUp, decideUnremovable, podsToMove, type Snapshot } from './decide.ts';
 import type { ClusterAutoscalerEvent } from './events.ts';
+import { Provisioning } from './provisioning.ts';
 
 const scanMs = 10_000;
 const unneededMs = 600_000;
@@ -72,6 +73,7 @@ const needsNode = ({ metadata, spec, status }: Pod): boolean =>
 class Autoscaler {
   private readonly recorder: EventRecorder;
   private readonly unneededSinceMs = new Map<string, number>();
+  private readonly provisioning = new Provisioning();
   private noScaleDownUntilMs = 0;
   /** The node that is being drained. One node is removed at a time. */
   private removing: string | undefined;
@@ -96,33 +98,64 @@ class Autoscaler {
       readiness(node) !== 'Unknown' &&
       host.clock.wallMs() - (parseTime(node.metadata.creationTimestamp) ?? 0) < maxStartupMs;
     const started = members.filter((node) => !isStarting(node));
-    const upcoming = group.size - started.length;
+    const unregistered = instances.filter(({ name }) => !members.some(({ metadata }) => metadata.name === name));
+    const lost = this.provisioning.findLongUnregistered(unregistered, host.clock.nowMs());
+    const upcoming = group.size - started.length - lost.length;
+    this.checkTimeout(group, upcoming);
+    // The next scan sees the smaller group.
+    if (lost.length > 0 && group.size > group.min) return yield* this.removeUnregistered(lost.slice(0, group.size - group.min));
     this.template = members.findLast(isUsable) ?? this.template;
     const hasGrown = yield* this.scaleUp(snapshot, group, upcoming);
     const unremovable = yield* this.scaleDown(snapshot, group, started);
+    const activity = { status: hasGrown || upcoming > 0 ? 'InProgress' : 'NoActivity' };
     const candidates = this.unneededSinceMs.size;
     yield* this.publish({
       name: group.name,
       health: { cloudProviderTarget: group.size, minSize: group.min, maxSize: group.max, ready: members.filter(isUsable).length },
-      scaleUp: { status: hasGrown || upcoming > 0 ? 'InProgress' : 'NoActivity' },
+      scaleUp: this.provisioning.isBackedOff(host.clock.nowMs()) ? { status: 'Backoff', backoffInfo: { errorCode: 'timeout' } } : activity,
       // Upstream writes `unremovable` to its log, which the user of a managed cluster cannot read with kubectl.
       scaleDown: { status: candidates > 0 ? 'CandidatesPresent' : 'NoCandidates', candidates, unremovable },
     });
+  }
+
+  private checkTimeout({ name }: NodeGroup, upcoming: number): void {
+    const waitedMs = this.provisioning.checkTimeout(upcoming, this.context.host.clock.nowMs());
+    if (waitedMs === undefined) return;
+    this.recordStatusEvent(
+      'ScaleUpTimedOut',
+      `Nodes added to group ${name} failed to register within ${formatDuration(Math.round(waitedMs))}`,
+      'Warning',
+    );
+  }
+
+  private *removeUnregistered(instances: readonly Instance[]): Task<void> {
+    for (const { name, providerId } of instances) {
+      yield* this.context.cloud.call('DeleteInstance', { name, shrink: true });
+      this.recordStatusEvent('DeleteUnregistered', `Removed unregistered node ${providerId}`);
+    }
   }
 
   private *scaleUp(snapshot: Snapshot, { name, size, max }: NodeGroup, upcoming: number): Task<boolean> {
     const { host, cloud } = this.context;
     const pending = snapshot.pods.filter(needsNode);
     if (pending.length === 0 || this.template === undefined) return false;
-    const { newNodes, helped, refused } = decideScaleUp(snapshot, pending, this.template, upcoming, max - size);
+    const isBackedOff = this.provisioning.isBackedOff(host.clock.nowMs());
+    const { newNodes, helped, refused } = decideScaleUp(snapshot, pending, this.template, upcoming, isBackedOff ? 0 : max - size);
     if (newNodes === 0) {
-      for (const [pod, reason] of refused) this.record('Pod', pod, 'NotTriggerScaleUp', `pod didn't trigger scale-up: 1 ${reason}`);
+      for (const [pod, reason] of refused)
+        this.record(
+          'Pod',
+          pod,
+          'NotTriggerScaleUp',
+          `pod didn't trigger scale-up: 1 ${isBackedOff ? 'in backoff after failed scale-up' : reason}`,
+        );
       return false;
     }
     const to = size + newNodes;
     host.trace.emit<ClusterAutoscalerEvent>({ type: 'autoscaler.scale-up', group: name, from: size, to });
     this.recordStatusEvent('ScaledUpGroup', `Scale-up: setting group ${name} size to ${to} instead of ${size} (max: ${max})`);
     yield* cloud.call('UpdateNodeGroup', { size: to });
+    this.provisioning.noteScaleUp(host.clock.nowMs());
     this.recordStatusEvent('ScaledUpGroup', `Scale-up: group ${name} size set to ${to} instead of ${size} (max: ${max})`);
     for (const pod of helped)
       this.record('Pod', pod, 'TriggeredScaleUp', `pod triggered scale-up: [{${name} ${size}->${to} (max: ${max})}]`);
@@ -237,8 +270,8 @@ class Autoscaler {
     this.recorder.event({ ...object, apiVersion: 'v1', kind }, type, reason, message);
   }
 
-  private recordStatusEvent(reason: string, message: string): void {
-    this.record('ConfigMap', this.status, reason, message);
+  private recordStatusEvent(reason: string, message: string, type: 'Normal' | 'Warning' = 'Normal'): void {
+    this.record('ConfigMap', this.status, reason, message, type);
     this.context.host.output.write(`${message}\n`);
   }
 }
