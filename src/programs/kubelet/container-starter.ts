@@ -38,16 +38,17 @@ export class ContainerStarter {
   *start(pod: Pod, container: Container, sandboxId: string, podIP: string): Task<string | undefined> {
     const { uid, report } = this.#owner;
     const kubelet = this.#kubelet;
+    // Wait for the Services, or the container would never get their variables. Static pods do not wait.
+    // This comes first because the backoff counts every attempt that it lets through.
+    if (!kubelet.areServicesKnown && !isStaticPod(pod)) {
+      this.#owner.requeueAfter(100);
+      return undefined;
+    }
     const previous = latestContainer(kubelet.runtime.pod(uid), container.name);
     if (this.#isInBackoff(container, previous)) return undefined;
     const problem = (yield* pullVolumes(kubelet, pod, container)) ?? (yield* kubelet.images.ensure(pod, container));
     if (problem !== undefined) {
       this.#keep(container, problem.reason, problem.message, problem.retryMs);
-      return undefined;
-    }
-    // Wait for the Services, or the container would never get their variables. Static pods do not wait.
-    if (!kubelet.areServicesKnown && !isStaticPod(pod)) {
-      this.#owner.requeueAfter(100);
       return undefined;
     }
     const attempt = this.#nextAttempt(container, previous);

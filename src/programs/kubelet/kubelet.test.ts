@@ -203,6 +203,34 @@ describe('a kubelet and its API server', () => {
     expect(mirror()?.status).toMatchObject({ phase: 'Running', containerStatuses: [{ restartCount: 0 }] });
   });
 
+  it('sends a new status at once, although an older one waits for its retry', () => {
+    const { api, world, node, giveCidr, pod, create } = createNode();
+    giveCidr();
+    api.unavailable.add('pods');
+    create('web', { containers: [{ name: 'web', image: 'web:1', imagePullPolicy: 'IfNotPresent' }] });
+    world.run(world.nowMs + 3000);
+    expect(pod('web')['status']?.phase).not.toBe('Running');
+    api.unavailable.clear();
+    node.kill('web/web');
+    world.run(world.nowMs + 2000);
+    expect(pod('web')['status']).toMatchObject({ containerStatuses: [{ restartCount: 1 }] });
+  });
+
+  it('does not count the wait for Services after a reboot as a crash', () => {
+    const { api, world, node, giveCidr, pod, create, events } = createNode();
+    giveCidr();
+    create('web', { containers: [{ name: 'web', image: 'web:1', imagePullPolicy: 'IfNotPresent' }] });
+    world.run(60_000);
+    api.unavailable.add('services');
+    node.powerOff();
+    node.powerOn();
+    world.run(75_000);
+    api.unavailable.clear();
+    world.run(120_000);
+    expect(pod('web')['status']).toMatchObject({ containerStatuses: [{ restartCount: 1, ready: true }] });
+    expect(events('web').join()).not.toContain('BackOff');
+  });
+
   it('keeps its pods when it is killed, and when the API is away', () => {
     const { world, node, giveCidr, pod, create, api } = createNode();
     giveCidr();

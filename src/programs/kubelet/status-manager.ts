@@ -1,6 +1,7 @@
 // Sends pod statuses to the API server, one pod at a time: a GET, then a patch of the differences. When a pod that is being deleted has
 // terminated, it removes the pod from the API.
 import type { Pod, PodStatus } from '../../api/generated/core-v1.ts';
+import { definedFields } from '../../api/meta/defined-fields.ts';
 import { refs, strategicPatch } from '../../client/resources.ts';
 import type { Mailbox, PrivilegedHost } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
@@ -21,6 +22,7 @@ interface Entry {
   /** The pod has terminated and is cleaned up, so it may be deleted from the API. */
   isFinished: boolean;
   isQueued: boolean;
+  isRetrying: boolean;
   /** The status last seen in the API, if any. */
   apiStatus: PodStatus | undefined;
   /** Whether a timer is running that will compare `apiStatus` with ours again. */
@@ -75,6 +77,7 @@ export class StatusManager {
         sentVersion: 0,
         isFinished: false,
         isQueued: false,
+        isRetrying: false,
         apiStatus: undefined,
         isChecking: false,
         cause: 0,
@@ -125,8 +128,8 @@ export class StatusManager {
     this.#entries.delete(uid);
   }
 
-  #enqueue(uid: string, entry: Entry): void {
-    entry.cause = this.#host.trace.cause;
+  #enqueue(uid: string, entry: Entry, cause = this.#host.trace.cause): void {
+    entry.cause = cause;
     if (entry.isQueued || this.#client === undefined) return;
     entry.isQueued = true;
     this.#queue.put(uid);
@@ -147,24 +150,17 @@ export class StatusManager {
         yield* this.#sync(client, uid, entry, entry.apiUid);
       } catch (error) {
         if (!isRequestError(error)) throw error;
-        this.#retryLater(uid, entry);
+        if (!entry.isRetrying) this.#host.tasks.spawn('status retry', this.#retry(uid, entry));
+        entry.isRetrying = true;
       }
     }
   }
 
-  /** Retries after 10 s. Newer statuses of this pod wait for that retry too. */
-  #retryLater(uid: string, entry: Entry): void {
-    if (entry.isQueued) return;
-    entry.isQueued = true;
-    const { clock } = this.#host;
-    const queue = this.#queue;
-    this.#host.tasks.spawn(
-      'status retry',
-      (function* (): Task<void> {
-        yield* clock.sleep(syncPeriodMs);
-        queue.put(uid);
-      })(),
-    );
+  /** Retries after 10 s. A newer status does not wait for that. */
+  *#retry(uid: string, entry: Entry): Task<void> {
+    yield* this.#host.clock.sleep(syncPeriodMs);
+    entry.isRetrying = false;
+    if (this.#entries.get(uid) === entry) this.#enqueue(uid, entry, entry.cause);
   }
 
   *#sync(client: ApiClient, uid: string, entry: Entry, apiUid: string): Task<void> {
@@ -210,6 +206,6 @@ function mergeStatus(server: PodStatus | undefined, ours: PodStatus): PodStatus 
       ? { ...condition, lastTransitionTime: before.lastTransitionTime }
       : condition;
   });
-  const { nominatedNodeName } = server ?? {};
-  return { ...ours, ...(nominatedNodeName === undefined ? {} : { nominatedNodeName }), conditions: conditions.concat(others) };
+  const { nominatedNodeName, resourceClaimStatuses } = server ?? {};
+  return { ...ours, ...definedFields({ nominatedNodeName, resourceClaimStatuses }), conditions: conditions.concat(others) };
 }

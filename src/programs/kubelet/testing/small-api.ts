@@ -13,6 +13,8 @@ export interface SmallApi {
   readonly objects: Map<string, Stored>;
   /** `VERB resource name` of every request but watches and events. */
   readonly requests: { atMs: number; verb: string; resource: string; name: string; user: string; body: unknown }[];
+  /** New requests for these resources get 503. */
+  readonly unavailable: Set<string>;
   /** From outside: as if a person had done it. */
   put(resource: string, object: Json): void;
   remove(resource: string, namespace: string, name: string, graceSeconds?: number): void;
@@ -34,6 +36,7 @@ export function createSmallApi(tls?: TlsIdentity): SmallApi {
   const objects = new Map<string, Stored>();
   const requests: SmallApi['requests'] = [];
   const watchers = new Set<{ resource: string; matches: (object: Stored) => boolean; box: Mailbox<unknown>; seen: Set<string> }>();
+  const unavailable = new Set<string>();
   let revision = 100;
   let serial = 0;
   const keyOf = (resource: string, namespace: string, name: string): string => `${resource}/${namespace}/${name}`;
@@ -68,6 +71,7 @@ export function createSmallApi(tls?: TlsIdentity): SmallApi {
 
   function handle(host: Host, request: HttpRequest): HttpResponse | StreamReply {
     const parts = request.path.split('/').filter((part) => part !== '');
+    if (parts.some((part) => unavailable.has(part))) return refuse(503, 'ServiceUnavailable');
     const rest = parts.slice(parts[0] === 'api' ? 2 : 3);
     const namespace = rest[0] === 'namespaces' && rest.length > 2 ? (rest[1] ?? '') : '';
     const [resource = '', name = '', subresource = ''] = namespace === '' ? rest : rest.slice(2);
@@ -158,6 +162,7 @@ export function createSmallApi(tls?: TlsIdentity): SmallApi {
     program,
     objects,
     requests,
+    unavailable,
     put: (resource, object) => void save(resource, object),
     remove: (resource, namespace, name, graceSeconds = 30) => {
       const object = objects.get(keyOf(resource, namespace, name));
