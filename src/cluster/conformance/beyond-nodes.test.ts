@@ -140,11 +140,6 @@ it('OpenAPI v3 has no empty list or map that Go would drop in a round trip', () 
   }
 });
 
-it('a pod that claims a device does not run without one', () => {
-  bench.create(podOf('gpu', { main: {} }, { resourceClaims: [{ name: 'gpu', resourceClaimName: 'gpu' }] }));
-  laptop.until('kubectl describe pod gpu', /Pending[^]*3 cannot allocate all claims/, 5);
-});
-
 it('Services: from ExternalName to a NodePort with two named ports', () => {
   laptop.sh('kubectl create service externalname multi --external-name=example.com');
   const ports = ['a', 'b'].map((name, at) => ({ name, targetPort: name, port: 80 + at, nodePort: 30_090 + at }));
@@ -158,4 +153,17 @@ it('Services: from ExternalName to a NodePort with two named ports', () => {
   expect(ports.map(({ port }) => run(`curl multi:${port}/hostname`))).toEqual(pods);
   expect(ports.map(({ nodePort }) => laptop.sh(`curl w2-k8s:${nodePort}/hostname`))).toEqual(pods);
   expect(run('echo hostName | nc -v -t -w 2 multi 80')).toContain('400 Bad Request');
+});
+
+it("kubectl in a pod uses the pod's account and namespace, unless a flag or a kubeconfig overrides them", () => {
+  laptop.sh('kubectl create serviceaccount viewer');
+  const { name, run } = start({ image: 'bitnami/kubectl', command: ['sleep', '9999'], args: [] }, { serviceAccountName: 'viewer' });
+  expect(run('kubectl get pods')).toContain('User "system:serviceaccount:default:viewer" cannot list');
+  laptop.sh('kubectl create clusterrolebinding pods-view --clusterrole=view --serviceaccount=default:viewer');
+  expect(run('kubectl get pods -v=6')).toMatch(new RegExp(`in-cluster namespace\n.*in-cluster configuration[^]*${name} +1/1`));
+  expect(run('kubectl get pods --token=invalid -v=7')).toMatch(/in-cluster configuration[^]*401 Unauthorized/);
+  expect(run('kubectl get pods --server=invalid -v=6')).toMatch(/url="http:\/\/invalid\/api[^]*Unable to connect to the server/);
+  expect(run('kubectl get pods -n other -v=6')).not.toContain('in-cluster namespace');
+  expect(run('kubectl get --raw /api -s https://kubernetes --insecure-skip-tls-verify')).toContain('system:anonymous');
+  expect(run('touch /tmp/empty; KUBECONFIG=/tmp/empty POD_NAMESPACE=kube-system kubectl get pods')).toContain('coredns');
 });

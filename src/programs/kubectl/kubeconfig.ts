@@ -46,8 +46,10 @@ export interface Target {
     readonly uid?: string;
     readonly extra?: Readonly<Record<string, readonly string[]>>;
   };
-  /** From the flags, else the context, else `default`. */
+  /** From the flags, else the context, else the pod, else `default`. */
   readonly namespace: string;
+  /** Inside a pod: the parts that were taken from it. */
+  readonly inCluster?: { readonly namespace: boolean; readonly configuration: boolean };
   /** -n was given. */
   readonly namespaceGiven: boolean;
   readonly userAgent: string;
@@ -277,7 +279,11 @@ export function resolveTarget(host: Pick<Host, 'env' | 'disk'>, flags: ParsedFla
   const authority = pem(cluster, 'certificate-authority', 'certificate-authority');
   const certificate = pem(user, 'client-certificate', 'client-certificate');
   const key = pem(user, 'client-key', 'client-key');
-  const inPod = file.exists ? undefined : inClusterTarget(host);
+  const pod = inClusterTarget(host);
+  // The pod's token is never sent to a server that a flag or a kubeconfig names. Its namespace is the default even then.
+  const namedServer = given('server') || text(cluster['server']);
+  const namedNamespace = given('namespace') || text(context?.['namespace']);
+  const inPod = namedServer === '' ? pod : undefined;
   const token = given('token') || text(user['token']);
   const asUser = given('as') || text(user['as']);
   const asGroups = nonEmpty(flags.list('as-group')) ?? (Array.isArray(user['as-groups']) ? (user['as-groups'] as string[]) : []);
@@ -285,8 +291,8 @@ export function resolveTarget(host: Pick<Host, 'env' | 'disk'>, flags: ParsedFla
   for (const pair of flags.list('as-user-extra')) (extra[pair.slice(0, pair.indexOf('='))] ??= []).push(pair.slice(pair.indexOf('=') + 1));
   if (asUser === '' && (asGroups.length > 0 || flags.string('as-uid') !== '' || Object.keys(extra).length > 0))
     throw new CommandError(`requesting uid, groups or user-extra for ${userName} without impersonating a user`);
-  const server = given('server') || text(cluster['server']) || inPod?.server || 'http://localhost:8080';
-  const authorityText = authority ?? (given('server') === '' ? inPod?.authority : undefined);
+  const server = namedServer || inPod?.server || 'http://localhost:8080';
+  const authorityText = authority ?? inPod?.authority;
   const podToken = inPod === undefined ? {} : { tokenFile: inPod.tokenFile };
   const username = given('username') || text(user['username']);
   const basicAuth = username === '' ? {} : { username, password: given('password') || text(user['password']) };
@@ -303,7 +309,8 @@ export function resolveTarget(host: Pick<Host, 'env' | 'disk'>, flags: ParsedFla
       tlsServerName: given('tls-server-name') || text(cluster['tls-server-name']),
       impersonate: asUser !== '' && { user: asUser, groups: asGroups, ...omitEmpty({ uid: flags.string('as-uid') }), extra },
     }),
-    namespace: given('namespace') || text(context?.['namespace']) || inPod?.namespace || 'default',
+    namespace: namedNamespace || pod?.namespace || 'default',
+    ...definedFields({ inCluster: pod && { namespace: namedNamespace === '', configuration: inPod !== undefined } }),
     namespaceGiven: given('namespace') !== '',
     userAgent: `kubectl/${packageVersion(host.disk, 'kubectl')} (linux/amd64) kubernetes/terrarium`,
   };
@@ -314,11 +321,11 @@ function inClusterTarget(
 ): { readonly server: string; readonly authority: string; readonly tokenFile: string; readonly namespace: string } | undefined {
   const folder = '/var/run/secrets/kubernetes.io/serviceaccount';
   const address = host.env['KUBERNETES_SERVICE_HOST'];
-  if (address === undefined || host.disk.readText(`${folder}/token`) === undefined) return undefined;
+  if (!address || !host.env['KUBERNETES_SERVICE_PORT'] || host.disk.readText(`${folder}/token`) === undefined) return undefined;
   return {
-    server: `https://${address}:${host.env['KUBERNETES_SERVICE_PORT'] ?? '443'}`,
+    server: `https://${address}:${host.env['KUBERNETES_SERVICE_PORT']}`,
     authority: host.disk.readText(`${folder}/ca.crt`) ?? '',
     tokenFile: `${folder}/token`,
-    namespace: host.disk.readText(`${folder}/namespace`)?.trim() ?? 'default',
+    namespace: host.env['POD_NAMESPACE'] || host.disk.readText(`${folder}/namespace`)?.trim() || 'default',
   };
 }

@@ -98,7 +98,12 @@ export class Kubectl {
   }
 
   get target(): Target {
-    return (this.found ??= resolveTarget(this.host, this.flags));
+    if (this.found !== undefined) return this.found;
+    this.found = resolveTarget(this.host, this.flags);
+    const logged = this.flags.int('v') >= 4 ? this.found.inCluster : undefined;
+    if (logged?.namespace) this.klog('I', 'merged_client_builder.go:163] Using in-cluster namespace');
+    if (logged?.configuration) this.klog('I', 'merged_client_builder.go:121] Using in-cluster configuration');
+    return this.found;
   }
   get namespace(): string {
     return this.target.namespace;
@@ -140,7 +145,7 @@ export class Kubectl {
       this.readWarnings(response.headers);
       return response;
     } catch (error) {
-      if (error instanceof ApiError) this.logRequest(method, full, error.code, startedMs);
+      this.logRequest(method, full, error instanceof ApiError ? error.code : undefined, startedMs);
       throw error instanceof ApiError ? asClientGo(error) : error;
     }
   }
@@ -184,13 +189,13 @@ export class Kubectl {
     this.host.trace.emit<KubectlEvent>({ type: 'kubectl.request', verb, path });
   }
 
-  private logRequest(method: string, path: string, status: number, startedMs: number): void {
+  private logRequest(method: string, path: string, status: number | undefined, startedMs: number): void {
     if (this.flags.int('v') < 6) return;
     const tookMs = Math.round(this.host.clock.nowMs() - startedMs);
     this.klog(
       'I',
       `round_trippers.go:632] "Response" verb="${method}" url="${this.target.server}${path}" ` +
-        `status="${statusText(status)}" milliseconds=${tookMs}`,
+        `status="${status === undefined ? '' : statusText(status)}" milliseconds=${tookMs}`,
     );
   }
 
