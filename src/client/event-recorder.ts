@@ -57,7 +57,7 @@ interface Recorded {
 }
 interface SentEvent {
   readonly name: string;
-  /** Tells the events of one group apart: the message, or '' for the combined event and in a series. */
+  /** Tells the events of one group apart: the message, '' for the combined event, or the object's resourceVersion in a series. */
   readonly message: string;
   readonly firstMs: number;
   count: number;
@@ -161,7 +161,9 @@ class Broadcaster {
     const { object, extra } = recorded;
     const namespace = object.metadata.namespace || 'default';
     const group = groupOf(history, recorded, (extra.action ?? '') + (extra.related === undefined ? '' : identityOf(extra.related)));
-    const known = recorded.wallMs - group.lastMs < seriesGapMs ? group.sent[0] : undefined;
+    // As upstream, a changed object starts a new series. Otherwise its events would keep their first message.
+    const version = object.metadata.resourceVersion ?? '';
+    const known = recorded.wallMs - group.lastMs < seriesGapMs && group.sent[0]?.message === version ? group.sent[0] : undefined;
     group.lastMs = recorded.wallMs;
     if (known !== undefined) {
       known.count++;
@@ -186,7 +188,7 @@ class Broadcaster {
       note: recorded.message,
       type: recorded.type,
     };
-    group.sent = [{ name, message: '', firstMs: recorded.wallMs, count: 1 }];
+    group.sent = [{ name, message: version, firstMs: recorded.wallMs, count: 1 }];
     yield* this.retrying(() => this.client.create(newEvents, namespace, event));
   }
 
