@@ -25,10 +25,11 @@ describe.each(['en', 'ko'])('the sentences in %s', (language) => {
     }
   });
 
-  it.runIf(language === 'ko')('end as Korean sentences do, and put a noun between a name and a particle', () => {
-    for (const [key, text] of Object.entries(texts)) {
-      expect(text, key).toMatch(/요(\.|\?|:|\(| |$)|요$|[.:] \{\{\w+\}\}$/);
-      expect(text, key).not.toMatch(/\}\}(이|가|은|는|을|를|와|과|로|으로)( |$)/);
-    }
-  });
+  if (language === 'ko')
+    it('end as Korean sentences do, and put a noun between a name and a particle', () => {
+      for (const [key, text] of Object.entries(texts)) {
+        expect(text, key).toMatch(/요(\.|\?|:|\(| |$)|요$|[.:] \{\{\w+\}\}$/);
+        expect(text, key).not.toMatch(/\}\}(이|가|은|는|을|를|와|과|로|으로)( |$)/);
+      }
+    });
 });

@@ -112,25 +112,28 @@ for (const preset of ['default', 'conformance'] as const) {
       bench.kubectl('delete pod fails hosts hosts-network --wait=false');
     });
 
-    it.runIf(preset === 'conformance')('an unknown image starts at once, and its probes are skipped', () => {
-      const probe = { httpGet: { path: '/healthz', port: 8080 }, periodSeconds: 1, failureThreshold: 1 };
-      const hooks = { postStart: { exec: { command: ['warm-up'] } } };
-      bench.create(
-        podOf('stand-in', {
-          test: {
-            image: 'example.com/app:1',
-            startupProbe: probe,
-            livenessProbe: probe,
-            readinessProbe: { ...probe, initialDelaySeconds: 600 },
-            lifecycle: hooks,
-          },
-        }),
-      );
-      bench.ready('stand-in');
-      bench.sleep(10_000);
-      expect(bench.value('pod stand-in', '.status.containerStatuses[0].ready} {.status.containerStatuses[0].restartCount')).toBe('true 0');
-      bench.kubectl('delete pod stand-in --wait=false');
-    });
+    if (preset === 'conformance')
+      it('an unknown image starts at once, and its probes are skipped', () => {
+        const probe = { httpGet: { path: '/healthz', port: 8080 }, periodSeconds: 1, failureThreshold: 1 };
+        const hooks = { postStart: { exec: { command: ['warm-up'] } } };
+        bench.create(
+          podOf('stand-in', {
+            test: {
+              image: 'example.com/app:1',
+              startupProbe: probe,
+              livenessProbe: probe,
+              readinessProbe: { ...probe, initialDelaySeconds: 600 },
+              lifecycle: hooks,
+            },
+          }),
+        );
+        bench.ready('stand-in');
+        bench.sleep(10_000);
+        expect(bench.value('pod stand-in', '.status.containerStatuses[0].ready} {.status.containerStatuses[0].restartCount')).toBe(
+          'true 0',
+        );
+        bench.kubectl('delete pod stand-in --wait=false');
+      });
 
     it('Sysctls: invalid names are refused; an ephemeral container starts in a running pod and is seen in its logs', () => {
       const names = ['foo-', 'kernel.shmmax', 'safe-and-unsafe', 'bar..'];
