@@ -38,6 +38,10 @@ export const refs = {
   ingresses: v1('ingresses', 'networking.k8s.io'),
   ingressClasses: v1('ingressclasses', 'networking.k8s.io'),
   networkPolicies: v1('networkpolicies', 'networking.k8s.io'),
+  deviceClasses: v1('deviceclasses', 'resource.k8s.io'),
+  resourceSlices: v1('resourceslices', 'resource.k8s.io'),
+  resourceClaims: v1('resourceclaims', 'resource.k8s.io'),
+  resourceClaimTemplates: v1('resourceclaimtemplates', 'resource.k8s.io'),
 } as const satisfies Readonly<Record<string, ResourceRef>>;
 
 export const mergePatch = 'application/merge-patch+json';

@@ -31,6 +31,7 @@ import { completeOn } from './completion.ts';
 import { memberReplacer } from './member-replacer.ts';
 import { cloudPrograms } from './cloud/programs.ts';
 import { traefik } from '../programs/traefik/main.ts';
+import { draExampleDriver } from '../programs/dra-example-driver/main.ts';
 
 provideCompleter(completeOn);
 
@@ -43,6 +44,7 @@ const tools: ReadonlyMap<string, Program> = new Map(
     clientLoop,
     cniFlannel,
     docker,
+    draExampleDriver,
     etcdctl,
     etcdutl,
     hpaExample,

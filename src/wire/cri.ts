@@ -38,6 +38,8 @@ export interface Mount {
   readonly imageSubPath?: string;
 }
 export interface ContainerConfig {
+  /** Devices by their CDI names, `vendor/class=name`. */
+  readonly cdiDevices?: readonly string[];
   readonly metadata: { readonly name: string; readonly attempt: number };
   readonly image: string;
   readonly command: readonly string[];

@@ -27,6 +27,7 @@ import { checkHostPorts } from './port-validation.ts';
 import { checkResourceName } from './resource-validation.ts';
 import { checkId, checkProfiles } from './security-validation.ts';
 import { validateVolumes } from './volume-validation.ts';
+import { validatePodClaims } from '../resource/validation.ts';
 
 const hasOwnPolicy = ({ restartPolicy, restartPolicyRules }: Container): boolean => (restartPolicy ?? restartPolicyRules) !== undefined;
 
@@ -186,6 +187,7 @@ function checkOwnUsers(errors: FieldErrors, spec: PodSpec, field: string): void 
 /** `isPod`: not within a template. */
 function validatePodSpec(errors: FieldErrors, spec: PodSpec, field: string, isPod = false): void {
   const pod: PodFacts = { volumes: validateVolumes(errors, spec.volumes, `${field}.volumes`), spec };
+  if (spec.resourceClaims !== undefined) validatePodClaims(errors, spec.resourceClaims, `${field}.resourceClaims`);
   validateContainers(errors, spec.containers ?? [], `${field}.containers`, pod);
   if (spec.initContainers !== undefined) validateInitContainers(errors, spec.initContainers, `${field}.initContainers`, pod);
   if (spec.resources !== undefined) validatePodResources(errors, spec, `${field}.resources`);

@@ -5,6 +5,8 @@ import type { ApiObject } from '../meta/object.ts';
 import { addQuantity, compareQuantity, quantityFromWhole, quantityOf, type Quantity, type ResourceList } from '../meta/quantity.ts';
 import { parseTime } from '../meta/time.ts';
 import { podQosClass } from './pod-qos.ts';
+import type { ResourceClaimSpec } from '../generated/resource-v1.ts';
+import { alternativesOf, maxDevicesPerClaim } from '../resource/claims.ts';
 
 export type Usage = ReadonlyMap<string, Quantity>;
 
@@ -25,6 +27,7 @@ type Object = ApiObject & { readonly spec?: unknown; readonly status?: unknown }
 /** The quota usage of one object. A terminating pod stops counting once `wallMs` is past its grace period. */
 export function usageOf(group: string, resource: string, object: Object, wallMs: number): Usage {
   const usage = new Map<string, Quantity>([[`count/${group === '' ? resource : `${resource}.${group}`}`, one]]);
+  if (group === 'resource.k8s.io' && resource === 'resourceclaims') addDevices(usage, object.spec as ResourceClaimSpec);
   if (group !== '') return usage;
   if (resource === 'pods' && !isCharged(object, wallMs)) return usage;
   if (legacyCountNames.has(resource)) usage.set(resource, one);
@@ -99,6 +102,18 @@ function addService(usage: Map<string, Quantity>, spec: ServiceSpec | undefined)
   usage.set('services.nodeports', quantityFromWhole(count));
 }
 
+const devicesSuffix = '.deviceclass.resource.k8s.io/devices';
+
+/** Charges each class for the most devices that a request could get from it. */
+function addDevices(usage: Map<string, Quantity>, spec: ResourceClaimSpec | undefined): void {
+  for (const request of spec?.devices?.requests ?? []) {
+    const most = new Map<string, Quantity>();
+    for (const { deviceClassName, allocationMode, count = 1 } of alternativesOf(request))
+      raise(most, deviceClassName + devicesSuffix, quantityFromWhole(allocationMode === 'All' ? maxDevicesPerClaim : count));
+    for (const [name, value] of most) usage.set(name, addTo(usage.get(name), value));
+  }
+}
+
 function addClaim(usage: Map<string, Quantity>, spec: PersistentVolumeClaimSpec | undefined): void {
   const wanted = spec?.resources?.requests?.['storage'];
   const prefix = spec?.storageClassName ? `${spec.storageClassName}.storageclass.storage.k8s.io/` : undefined;
@@ -118,6 +133,7 @@ export function countedResource(name: string): { readonly group: string; readonl
     return dot < 0 ? { group: '', resource: name.slice(6) } : { group: name.slice(dot + 1), resource: name.slice(6, dot) };
   }
   if (legacyCountNames.has(name)) return { group: '', resource: name };
+  if (name.endsWith(devicesSuffix)) return { group: 'resource.k8s.io', resource: 'resourceclaims' };
   if (name.startsWith('services.')) return { group: '', resource: 'services' };
   if (name === 'requests.storage' || name.includes('.storageclass.storage.k8s.io/'))
     return { group: '', resource: 'persistentvolumeclaims' };

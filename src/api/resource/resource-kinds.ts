@@ -1,9 +1,30 @@
-// resource.k8s.io: devices and claims to them (dynamic resource allocation). Kept and served; no driver runs here.
-import type { ResourceClaim, ResourceSlice } from '../generated/resource-v1.ts';
-import { columns, declareKind } from '../kind.ts';
+// resource.k8s.io: devices and claims to them (dynamic resource allocation).
+import type {
+  DeviceRequest,
+  ExactDeviceRequest,
+  ResourceClaim,
+  ResourceClaimSpec,
+  ResourceClaimTemplate,
+  ResourceSlice,
+} from '../generated/resource-v1.ts';
+import { columns, declareKind, fill, mapField, mapSame } from '../kind.ts';
 import type { ApiObject } from '../meta/object.ts';
 import { age } from '../printing/cells.ts';
+import { validateClaimSpec, validateClaimStatus, validateSameSpec, validateSlice } from './validation.ts';
+
 const group = 'resource.k8s.io';
+
+function defaultAlternative<T extends ExactDeviceRequest>(given: T): T {
+  const request: T = given.allocationMode ? given : { ...given, allocationMode: 'ExactCount' };
+  const counted: ExactDeviceRequest = request.allocationMode === 'ExactCount' && !request.count ? { ...request, count: 1 } : request;
+  return mapField(counted, 'tolerations', (list) => mapSame(list, (toleration) => fill(toleration, { operator: 'Equal' }))) as T;
+}
+
+const defaultRequest = (request: DeviceRequest): DeviceRequest =>
+  mapField(mapField(request, 'exactly', defaultAlternative), 'firstAvailable', (list) => mapSame(list, defaultAlternative));
+
+const defaultSpec = (spec: ResourceClaimSpec): ResourceClaimSpec =>
+  mapField(spec, 'devices', (devices) => mapField(devices, 'requests', (requests) => mapSame(requests, defaultRequest)));
 
 function claimState(claim: ResourceClaim): string {
   const states: string[] = [];
@@ -36,15 +57,22 @@ export const resourceKinds = [
     subresources: ['status'],
     storagePrefix: 'resourceclaims',
     definition: 'io.k8s.api.resource.v1.ResourceClaim',
+    defaults: (claim) => mapField(claim, 'spec', defaultSpec),
+    validate: ({ spec }) => validateClaimSpec(spec, 'spec'),
+    validateUpdate: validateSameSpec,
+    validateStatus: validateClaimStatus,
     columns: columns('Name State Age'),
     row: (claim, nowMs) => [claim.metadata.name, claimState(claim), age(claim, nowMs)],
   }),
-  declareKind<ApiObject>({
+  declareKind<ResourceClaimTemplate>({
     group,
     kind: 'ResourceClaimTemplate',
     resource: 'resourceclaimtemplates',
     storagePrefix: 'resourceclaimtemplates',
     definition: 'io.k8s.api.resource.v1.ResourceClaimTemplate',
+    defaults: (template) => mapField(template, 'spec', (spec) => mapField(spec, 'spec', defaultSpec)),
+    validate: ({ spec }) => validateClaimSpec(spec.spec, 'spec.spec'),
+    validateUpdate: validateSameSpec,
     columns: columns('Name Age'),
     row: (object, nowMs) => [object.metadata.name, age(object, nowMs)],
   }),
@@ -55,6 +83,8 @@ export const resourceKinds = [
     namespaced: false,
     storagePrefix: 'resourceslices',
     definition: 'io.k8s.api.resource.v1.ResourceSlice',
+    validate: validateSlice,
+    validateUpdate: validateSlice,
     generation: true,
     columns: columns('Name Node Driver Pool Age'),
     row: (slice, nowMs) => [

@@ -15,6 +15,7 @@ import { cgroupOf, type ContainerRecord, containerPath, findProcess, rootOf, typ
 import type { RecordStore } from './record-store.ts';
 import { RpcFailure } from './rpc-failure.ts';
 import { computeProcessSpec, type ProcessSpec } from './process-spec.ts';
+import { injectDevices } from './cdi.ts';
 
 /** A container's in-memory state, lost when containerd restarts. */
 interface LiveContainer {
@@ -66,7 +67,8 @@ export class Containers {
   }
 
   /** Returns the new container's id. Throws RpcFailure. */
-  *create(sandboxId: string, config: ContainerConfig): Task<string> {
+  *create(sandboxId: string, asked: ContainerConfig): Task<string> {
+    const config = injectDevices(this.#host.disk, asked);
     const sandbox = this.#store.sandboxes.get(sandboxId);
     if (sandbox === undefined) throw new RpcFailure('NotFound', `failed to find sandbox id "${sandboxId}": not found`);
     const found = findImage(this.#host.disk, config.image);

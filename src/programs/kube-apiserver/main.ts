@@ -56,6 +56,7 @@ import { EtcdClient, reachEtcd } from './storage/etcd-client.ts';
 import { EventLeases } from './storage/event-leases.ts';
 import { Storage } from './storage/storage.ts';
 import { WatchHub } from './storage/watch-hub.ts';
+import { deviceHooks } from './registry/device-requests.ts';
 
 /** One watch cache in the view `contents`. */
 export interface CacheContents {
@@ -174,6 +175,7 @@ function createServer(
   hooks.set('mutatingadmissionpolicies', { validate: mutatingPolicyProblems });
   for (const prefix of ['validatingwebhookconfigurations', 'mutatingwebhookconfigurations'])
     hooks.set(prefix, { validate: webhookProblems });
+  for (const [prefix, each] of Object.entries(deviceHooks(watchCaches))) hooks.set(prefix, each);
   hooks.set('certificatesigningrequests', { prepare: withRequester });
   const listWatch = new ListWatch({ host, storage, watchCaches, hub });
   const handler = new ApiHandler({ host, table, store, listWatch });

@@ -34,6 +34,7 @@ import { startCertificateCleaner } from './certificates/cleaner.ts';
 import { startCertificateSigner } from './certificates/signer.ts';
 import { startBootstrapSigner, startTokenCleaner } from './bootstrap/controller.ts';
 import { startAttachDetachController } from './attach-detach/controller.ts';
+import { startResourceClaimController } from './resourceclaim/controller.ts';
 
 const controllers: Readonly<Record<string, (context: ControllerContext) => void>> = {
   'serviceaccount-token-controller': startServiceAccountTokenController,
@@ -67,6 +68,7 @@ const controllers: Readonly<Record<string, (context: ControllerContext) => void>
   'persistentvolumeclaim-protection-controller': startClaimProtection,
   'persistentvolume-protection-controller': startVolumeProtection,
   'ephemeral-volume-controller': startEphemeralVolumeController,
+  'resourceclaim-controller': startResourceClaimController,
   'service-cidr-controller': startServiceCidrController,
   'ttl-controller': startTtlController,
   'validatingadmissionpolicy-status-controller': startValidatingPolicyStatusController,

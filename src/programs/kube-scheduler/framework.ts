@@ -6,6 +6,8 @@ import type { NodeInfo } from './node-info.ts';
 import type { PodInfo } from './pod-info.ts';
 import type { VolumeView } from './volumes.ts';
 import type { Labels } from '../../api/meta/compiled-selector.ts';
+import { PlainError } from '../../kernel/plain-error.ts';
+import type { DeviceBinder } from './devices.ts';
 
 export interface Refusal {
   readonly reasons: readonly string[];
@@ -22,7 +24,12 @@ export interface ClusterView {
   /** The ReplicaSet, ReplicationController or StatefulSet that controls the pod. */
   controllerOf(pod: Pod): SelectorOwner | undefined;
   readonly volumes: VolumeView;
+  /** Without it, a pod that claims devices fits nowhere. */
+  readonly devices?: Pick<DeviceBinder, 'needs'>;
 }
+
+/** A filter throws it to abort the cycle: the pod is not placed, even if another node would do. */
+export class FilterError extends PlainError {}
 
 export type Prepared<S> =
   /** Nothing to check for this pod. */
@@ -57,7 +64,8 @@ export type ClusterEvent =
   | { readonly kind: 'node-changed'; readonly node: NodeInfo; readonly what: ReadonlySet<'allocatable' | 'labels' | 'taints'> }
   | { readonly kind: 'pod-removed' | 'pod-assigned'; readonly pod: PodInfo }
   | { readonly kind: 'pod-changed'; readonly pod: PodInfo; readonly old: PodInfo }
-  | { readonly kind: 'volume-changed' };
+  | { readonly kind: 'claim-changed'; readonly claim: string }
+  | { readonly kind: 'volume-changed' | 'devices-changed' };
 
 export interface Plugin {
   readonly name: string;

@@ -5,8 +5,9 @@ import type { Informer } from '../../client/contract.ts';
 import { sameLabels } from './cache.ts';
 import type { SelectorOwner } from './objects.ts';
 import type { VolumeInformers } from './volumes.ts';
+import type { DeviceInformers } from './devices.ts';
 
-export interface SchedulerInformers extends VolumeInformers {
+export interface SchedulerInformers extends VolumeInformers, DeviceInformers {
   readonly pods: Informer<Pod>;
   readonly nodes: Informer<Node>;
   readonly namespaces: Informer;

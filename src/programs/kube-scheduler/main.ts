@@ -1,6 +1,7 @@
 // kube-scheduler: several may run, one holds the lease and places pods.
 import type { PersistentVolume, PersistentVolumeClaim, Node, Pod } from '../../api/generated/core-v1.ts';
 import type { PodDisruptionBudget } from '../../api/generated/policy-v1.ts';
+import type { DeviceClass, ResourceClaim, ResourceSlice } from '../../api/generated/resource-v1.ts';
 import type { StorageClass } from '../../api/generated/storage-v1.ts';
 import type { ResourceRef } from '../../client/contract.ts';
 import { startComponentPort } from '../../client/component-port.ts';
@@ -59,6 +60,9 @@ function* main(host: Host, args: readonly string[], elect: typeof runLeaderElect
     claims: watch<PersistentVolumeClaim>('', 'v1', 'persistentvolumeclaims'),
     volumes: watch<PersistentVolume>('', 'v1', 'persistentvolumes'),
     storageClasses: watch<StorageClass>('storage.k8s.io', 'v1', 'storageclasses'),
+    resourceClaims: watch<ResourceClaim>('resource.k8s.io', 'v1', 'resourceclaims'),
+    resourceSlices: watch<ResourceSlice>('resource.k8s.io', 'v1', 'resourceslices'),
+    deviceClasses: watch<DeviceClass>('resource.k8s.io', 'v1', 'deviceclasses'),
   };
   const record = (about: Pod, type: 'Normal' | 'Warning', reason: string, action: string, note: string, related?: Pod): void =>
     recorder.event({ ...about, apiVersion: 'v1', kind: 'Pod' }, type, reason, note, {

@@ -10,8 +10,9 @@ export function fitMessage(outcome: Outcome, view: ClusterView, afterwards: stri
   for (const { reasons } of refused.values()) for (const reason of reasons) counts.set(reason, (counts.get(reason) ?? 0) + 1);
   const allRefused = preFilterRefusal !== undefined && outcome.filters.every(({ plugin }) => plugin.name !== preFilterRefusal.plugin);
   let text = `0/${total} nodes are available:`;
-  // After a refusal in PreFilter, the PostFilter of DynamicResources does not find its state, and that error ends the message.
-  if (allRefused) return `${text} ${preFilterRefusal.reasons.join(', ')}. not found`;
+  // After another plugin's refusal in PreFilter, the PostFilter of DynamicResources does not find its state. That error ends the message.
+  if (allRefused)
+    return `${text} ${preFilterRefusal.reasons.join(', ')}. ${preFilterRefusal.plugin === 'DynamicResources' ? afterwards : 'not found'}`;
   if (preFilterRefusal !== undefined && total > refused.size) counts.set(preFilterRefusal.reasons[0] ?? '', total - refused.size);
   const histogram = histogramOf(counts);
   if (histogram !== '') text += ` ${histogram}.`;
@@ -27,8 +28,8 @@ function histogramOf(counts: ReadonlyMap<string, number>): string {
 }
 
 /** The PostFilter plugins' messages, joined: DynamicResources first, then preemption. */
-export function postFilterMessage(preemption: string): string {
-  return `no new claims to deallocate, preemption: ${preemption}`;
+export function postFilterMessage(preemption: string, devices = 'no new claims to deallocate'): string {
+  return `${devices}, preemption: ${preemption}`;
 }
 
 export function preemptionMessage(total: number, perNode: ReadonlyMap<string, NodeRefused | string>): string {

@@ -2,8 +2,8 @@
 import { refs, strategicPatch } from '../../client/resources.ts';
 import { explainFilters, explainScores } from './explain.ts';
 import type { Place } from '../../api/core/volume-match.ts';
-import type { Node, Pod, PodCondition } from '../../api/generated/core-v1.ts';
-import { definedFields } from '../../api/meta/defined-fields.ts';
+import type { Node, Pod } from '../../api/generated/core-v1.ts';
+import { sameJson } from '../../api/meta/equality.ts';
 import { formatTime } from '../../api/meta/time.ts';
 import type { ApiClient } from '../../client/contract.ts';
 import type { Host, Latch } from '../../kernel/host.ts';
@@ -11,7 +11,7 @@ import type { Task } from '../../kernel/task.ts';
 import { SchedulerCache, sameLabels } from './cache.ts';
 import { decideFeasible, rankNodes, type Outcome } from './decide.ts';
 import type { Decision, SchedulerEvent } from './events.ts';
-import type { ClusterEvent, ClusterView } from './framework.ts';
+import { type ClusterEvent, type ClusterView, FilterError } from './framework.ts';
 import { type SchedulerInformers, nodeChanges, controllerOf } from './informers.ts';
 import { fitMessage, postFilterMessage } from './message.ts';
 import { decidePreemption, type Preemption } from './preemption.ts';
@@ -19,6 +19,8 @@ import type { PodInfo } from './pod-info.ts';
 import { Measured, type Measures } from './measured.ts';
 import { SchedulingQueue, type QueuedPod } from './queue.ts';
 import { VolumeBinder, type VolumePlan } from './volumes.ts';
+import { DeviceBinder, type DevicePlan } from './devices.ts';
+import { reportUnscheduled } from './pod-status.ts';
 
 /** Writes an event about `about`; `related` is the other object of the story. */
 export type Recorder = (about: Pod, type: 'Normal' | 'Warning', reason: string, action: string, note: string, related?: Pod) => void;
@@ -30,6 +32,9 @@ export class Scheduler {
   private readonly queue = new SchedulingQueue();
   private readonly view: ClusterView;
   private readonly volumes: VolumeBinder;
+  private readonly devices: DeviceBinder;
+  /** Pods that stay out of the queue until their ResourceClaims exist (PreEnqueue), by uid. */
+  private readonly awaitingClaims = new Map<string, Pod>();
   /** Pods that preemption promised a node. */
   private readonly nominations = new Map<string, PodInfo[]>();
   private readonly decisions: Decision[] = [];
@@ -46,12 +51,14 @@ export class Scheduler {
   ) {
     this.wakeup = host.tasks.latch();
     this.volumes = new VolumeBinder(host, client, informers);
+    this.devices = new DeviceBinder(host, client, informers, (event) => this.requeueFor(event));
     this.view = {
       cache: this.cache,
       namespaceLabels: (namespace) => informers.namespaces.get(namespace)?.metadata.labels ?? {},
       services: (namespace) => informers.services.list(namespace),
       controllerOf: (pod) => controllerOf(this.informers, pod),
       volumes: this.volumes,
+      devices: this.devices,
     };
     host.trace.expose('decisions', () => this.decisions);
     host.trace.expose('queue', () => this.queue.pods());
@@ -65,7 +72,7 @@ export class Scheduler {
       .filter(({ spec }) => this.isOurs(spec) && (spec.nodeName ?? '') === '' && (spec.schedulingGates ?? []).length > 0).length;
     return {
       counted: this.measured,
-      pending: { ...this.queue.lengths, gated },
+      pending: { ...this.queue.lengths, gated: gated + this.awaitingClaims.size },
       cached: { nodes: this.cache.size, ...this.cache.podCounts },
     };
   }
@@ -100,10 +107,22 @@ export class Scheduler {
     if (current === undefined || current.metadata.uid !== info.uid || info.terminating || this.cache.has(info.uid)) return;
     this.host.usage.cpuMs += 1;
     this.emit({ type: 'scheduler.attempt', pod: info.key, attempts: entry.attempts });
-    const outcome = decideFeasible(info, this.view, this.nominations, this.nextNode);
-    if (this.cache.size > 0) this.nextNode = (this.nextNode + outcome.looked) % this.cache.size;
-    if (outcome.feasible.length === 0) this.giveUp(entry, outcome);
-    else this.place(entry, outcome);
+    try {
+      const outcome = decideFeasible(info, this.view, this.nominations, this.nextNode);
+      if (this.cache.size > 0) this.nextNode = (this.nextNode + outcome.looked) % this.cache.size;
+      if (outcome.feasible.length === 0) this.giveUp(entry, outcome);
+      else this.place(entry, outcome);
+    } catch (error) {
+      if (!(error instanceof FilterError)) throw error;
+      this.abort(entry, error.message);
+    }
+  }
+
+  private abort(entry: QueuedPod, message: string): void {
+    this.measured.attempt('error', 0);
+    this.queue.addUnschedulable(entry, new Set(), true, this.host.clock.nowMs());
+    this.record(entry.info.pod, 'Warning', 'FailedScheduling', 'Scheduling', message);
+    this.host.tasks.spawn('report', reportUnscheduled(this.host, this.client, entry.info, { reason: 'SchedulerError', message }));
   }
 
   private place(entry: QueuedPod, outcome: Outcome): void {
@@ -118,7 +137,7 @@ export class Scheduler {
     this.withdrawNomination(info.uid);
     const cause = this.decided({ info, node: node.name, outcome, message: '', nominated: '', ...(ranked === undefined ? {} : { ranked }) });
     this.host.trace.follow(cause);
-    this.host.tasks.spawn('bind', this.bind(entry, node.name, plan, this.host.clock.nowMs()));
+    this.host.tasks.spawn('bind', this.bind(entry, node.name, plan, this.devices.assume(outcome, node), this.host.clock.nowMs()));
   }
 
   /** Plans the pod's volumes on the chosen node and reserves them. */
@@ -130,18 +149,27 @@ export class Scheduler {
     return plan;
   }
 
-  private *bind(entry: QueuedPod, node: string, plan: VolumePlan | undefined, beganMs: number): Task<void> {
+  private *bind(
+    entry: QueuedPod,
+    node: string,
+    plan: VolumePlan | undefined,
+    devices: DevicePlan | undefined,
+    beganMs: number,
+  ): Task<void> {
     const { pod, key, namespace, uid } = entry.info;
     const { name } = pod.metadata;
     let where = 'running PreBind plugin "VolumeBinding": binding volumes';
     try {
       if (plan !== undefined) yield* this.volumes.bind(plan);
+      where = 'running PreBind plugin "DynamicResources"';
+      if (devices !== undefined) yield* this.devices.bind(pod, devices);
       where = 'binding rejected: running Bind plugin "DefaultBinder"';
       const binding = { apiVersion: 'v1', kind: 'Binding', metadata: { name, namespace, uid }, target: { kind: 'Node', name: node } };
       yield* this.client.subresource('POST', refs.pods, namespace, name, 'binding', binding);
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error);
       this.cache.forget(uid);
+      if (devices !== undefined) this.devices.forget(devices);
       this.measured.attempt('error', this.host.clock.nowMs() - beganMs);
       this.emit({ type: 'scheduler.bind-failed', pod: key, node, message });
       this.record(pod, 'Warning', 'FailedScheduling', 'Scheduling', `${where}: ${message}`);
@@ -165,7 +193,8 @@ export class Scheduler {
         : decidePreemption(info, this.view, outcome, this.nominations, this.informers.budgets.list(), startedAt);
     this.measured.attempt('unschedulable', 0);
     if (this.cache.size > 0) this.measured.preemption(preemption.victims.length);
-    const message = fitMessage(outcome, this.view, preemption.node === '' ? postFilterMessage(preemption.message) : '');
+    const deallocation = this.devices.deallocate(info.pod, outcome);
+    const message = fitMessage(outcome, this.view, preemption.node === '' ? postFilterMessage(preemption.message, deallocation) : '');
     const refusedBy = new Set<string>();
     for (const { plugin } of outcome.refused.values()) refusedBy.add(plugin);
     if (outcome.preFilterRefusal !== undefined) refusedBy.add(outcome.preFilterRefusal.plugin);
@@ -182,38 +211,8 @@ export class Scheduler {
   /** Evicts the victims, then updates the pod's status. */
   private *report(info: PodInfo, message: string, preemption: Preemption): Task<void> {
     if (preemption.node !== '') yield* this.evict(info, preemption);
-    const status = info.pod.status;
-    const before = status?.conditions?.find(({ type }) => type === 'PodScheduled');
-    const sameCondition = before?.status === 'False' && before.reason === 'Unschedulable' && before.message === message;
-    const nominated = preemption.node || (preemption.clearNomination ? '' : (status?.nominatedNodeName ?? ''));
-    if (sameCondition && nominated === (status?.nominatedNodeName ?? '')) return;
-    const condition: PodCondition = {
-      type: 'PodScheduled',
-      ...(info.pod.metadata.generation === undefined ? {} : { observedGeneration: info.pod.metadata.generation }),
-      status: 'False',
-      reason: 'Unschedulable',
-      message,
-      lastTransitionTime:
-        before?.status === 'False' && before.lastTransitionTime !== undefined
-          ? before.lastTransitionTime
-          : formatTime(this.host.clock.wallMs()),
-    };
-    const change = {
-      ...definedFields({ conditions: sameCondition ? undefined : [condition] }),
-      ...(nominated === (status?.nominatedNodeName ?? '') ? {} : { nominatedNodeName: nominated === '' ? null : nominated }),
-    };
-    try {
-      yield* this.client.patch(
-        refs.pods,
-        info.namespace,
-        info.pod.metadata.name,
-        strategicPatch,
-        { status: change },
-        { subresource: 'status' },
-      );
-    } catch {
-      // The pod is deleted or the server is down. The next attempt writes the status again.
-    }
+    const nominated = preemption.node || (preemption.clearNomination ? '' : undefined);
+    yield* reportUnscheduled(this.host, this.client, info, { reason: 'Unschedulable', message, nominated });
   }
 
   private *evict(info: PodInfo, preemption: Preemption): Task<void> {
@@ -288,12 +287,16 @@ export class Scheduler {
     informers.claims.onChange(volumes);
     informers.volumes.onChange(volumes);
     informers.storageClasses.onChange(volumes);
+    informers.resourceClaims.onChange(({ type }) => {
+      if (type !== 'delete') for (const pod of [...this.awaitingClaims.values()]) this.podChanged('add', pod, undefined);
+    });
   }
 
   private podChanged(type: 'add' | 'update' | 'delete', pod: Pod, old: Pod | undefined): void {
     const uid = pod.metadata.uid ?? '';
     const over = type === 'delete' || pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed';
     if (old !== undefined && old.metadata.uid !== uid) this.podChanged('delete', old, undefined);
+    this.awaitingClaims.delete(uid);
     if (over) {
       this.queue.remove(uid);
       this.withdrawNomination(uid);
@@ -316,11 +319,16 @@ export class Scheduler {
     if (!this.isOurs(pod.spec) || (pod.spec.schedulingGates ?? []).length > 0) return;
     if (pod.metadata.deletionTimestamp !== undefined) return this.queue.remove(uid);
     if (this.cache.isAssumed(uid)) return;
+    if (pod.spec.resourceClaims !== undefined && typeof this.devices.claimsOf(pod) === 'string') {
+      this.awaitingClaims.set(uid, pod);
+      return this.queue.remove(uid);
+    }
     const now = this.host.clock.nowMs();
     if (this.queue.has(uid)) {
       const retry =
         old !== undefined &&
         (!sameLabels(old.metadata.labels ?? {}, pod.metadata.labels ?? {}) ||
+          !sameJson(old.status?.resourceClaimStatuses, pod.status?.resourceClaimStatuses) ||
           (old.spec !== pod.spec && old.metadata.generation !== pod.metadata.generation));
       this.queue.update(this.cache.describe(pod), retry, now, this.host.trace.cause);
       if (retry) this.wakeup.set();

@@ -126,6 +126,7 @@ export function makeContainerConfig(
     ...definedFields({
       resources,
       memoryLimitBytes: memory === undefined ? undefined : wholeValue(memory),
+      cdiDevices: kubelet.devices?.cdiDevicesOf(pod, container),
       stopSignal: container.lifecycle?.stopSignal,
     }),
     logPath: `/var/log/pods/${namespace}_${pod.metadata.name}_${pod.metadata.uid ?? ''}/${container.name}/${attempt}.log`,

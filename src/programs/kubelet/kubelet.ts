@@ -22,6 +22,7 @@ import type { Counter } from '../../wire/metrics.ts';
 import { StatusManager } from './status-manager.ts';
 import { isMirrorPod, podKey } from './types.ts';
 import { EvictionManager } from './eviction.ts';
+import { concernsDevices, deviceCheckpoint, DeviceClaims } from './device-claims.ts';
 
 export class Kubelet {
   readonly runtime: RuntimeClient;
@@ -34,6 +35,8 @@ export class Kubelet {
   readonly startedMs: number;
   readonly machineId: string;
   readonly bootId: string;
+  /** Absent until the node has a DRA driver or a pod with claims (decision 300). */
+  devices: DeviceClaims | undefined;
   readonly #recorder: EventRecorder | undefined;
   #nodes: RunningInformer<Node> | undefined;
   #services: RunningInformer<Service> | undefined;
@@ -65,6 +68,7 @@ export class Kubelet {
     new NodeHeartbeat(this).start();
     tasks.spawn('status manager', this.statuses.run());
     if (this.client === undefined) return;
+    if (this.host.disk.read(deviceCheckpoint) !== undefined) this.devices ??= new DeviceClaims(this);
     const { nodeName } = this.config;
     this.#nodes = startInformer<Node>(this.host, this.client, refs.nodes, { fieldSelector: `metadata.name=${nodeName}` });
     this.#nodes.onChange(({ object }) => this.#onNode(object));
@@ -186,6 +190,7 @@ export class Kubelet {
       worker.update(pod, change === 'delete');
       return;
     }
+    if (concernsDevices(pod)) this.devices ??= new DeviceClaims(this);
     const made = new PodWorker(this, pod, source);
     this.workers.set(uid, made);
     made.start();
@@ -221,6 +226,7 @@ export class Kubelet {
     while (!this.runtime.isListed) yield* this.host.clock.sleep(500);
     yield* this.host.clock.sleep(2000);
     for (const uid of this.runtime.podUids()) if (!this.workers.has(uid)) yield* this.runtime.removePod(uid);
+    this.devices?.releaseOrphans();
   }
 }
 

@@ -69,6 +69,9 @@ export class PodContainers {
       if (!actions.createSandbox) return;
     }
     for (const each of actions.killPod ? [] : actions.containersToKill) yield* termination.kill(each);
+    const { devices } = this.#kubelet;
+    // Upstream tries again at the pod's next periodic sync.
+    if (actions.createSandbox && devices !== undefined && !(yield* devices.prepare(pod))) return this.#owner.requeueAfter(60_000);
     const sandboxId = actions.createSandbox ? yield* this.#createSandbox(actions.attempt) : actions.sandboxId;
     if (sandboxId === undefined) return;
     const ip = pod.spec.hostNetwork === true ? (this.#kubelet.addresses[0] ?? '') : (readySandbox(this.#runtime)?.ip ?? '');

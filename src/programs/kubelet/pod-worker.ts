@@ -169,6 +169,7 @@ export class PodWorker implements PodOwner, ReportedPod {
       }
       if (this.#phase === 'terminating') {
         yield* this.#terminate();
+        if (this.#kubelet.devices !== undefined) yield* this.#kubelet.devices.unprepare(this.uid);
         this.#phase = 'terminated';
         yield* this.#finish();
       }

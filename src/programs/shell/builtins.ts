@@ -305,7 +305,12 @@ function echo(_: Shell, args: readonly string[], streams: Streams): ExitCode {
 
 function exportVariables(shell: Shell, args: readonly string[], streams: Streams): ExitCode {
   if (args.length === 0 || args[0] === '-p') {
-    for (const name of [...shell.exported].sort()) streams.out(`export ${name}='${shell.get(name) ?? ''}'\n`);
+    for (const name of [...shell.exported].sort()) {
+      const value = shell.get(name) ?? '';
+      streams.out(
+        shell.name.endsWith('bash') ? `declare -x ${name}="${value.replace(/["$`\\]/g, '\\$&')}"\n` : `export ${name}='${value}'\n`,
+      );
+    }
     return 0;
   }
   for (const arg of args) {

@@ -17,7 +17,7 @@ class QuantityValue implements OpaqueValue {
   }
 }
 
-function read(text: string): QuantityValue {
+export function readQuantity(text: string): QuantityValue {
   const quantity = parseQuantity(text);
   if (typeof quantity === 'string') throw new CelError(quantity);
   return new QuantityValue(quantity);
@@ -27,7 +27,7 @@ const whole = (value: bigint): Quantity => quantityFromWhole(Number(value));
 
 /** Made when it is first needed. */
 export const quantityLibrary = (): Library => [
-  declare('quantity(string): kubernetes.Quantity', read),
+  declare('quantity(string): kubernetes.Quantity', readQuantity),
   declare('isQuantity(string): bool', (text: string) => typeof parseQuantity(text) !== 'string'),
   declare('kubernetes.Quantity.isInteger(): bool', ({ quantity }: QuantityValue) => quantity.nanos % giga === 0n),
   declare('kubernetes.Quantity.asInteger(): int', ({ quantity }: QuantityValue) => {

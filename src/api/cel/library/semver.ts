@@ -59,7 +59,7 @@ function normalized(text: string): string {
   return `${[match[1], match[2], match[3]].map((each) => String(BigInt(each ?? '0'))).join('.')}${match[4] ?? ''}`;
 }
 
-function read(text: string, normalize = false): SemverValue {
+export function readSemver(text: string, normalize = false): SemverValue {
   const version = parse(text, normalize);
   if (version === undefined)
     throw new CelError(
@@ -70,8 +70,8 @@ function read(text: string, normalize = false): SemverValue {
 
 /** Made when it is first needed. */
 export const semverLibrary = (): Library => [
-  declare('semver(string): kubernetes.Semver', read),
-  declare('semver(string, bool): kubernetes.Semver', read),
+  declare('semver(string): kubernetes.Semver', readSemver),
+  declare('semver(string, bool): kubernetes.Semver', readSemver),
   declare('isSemver(string): bool', (text: string) => parse(text) !== undefined),
   declare('isSemver(string, bool): bool', (text: string, normalize: boolean) => parse(text, normalize) !== undefined),
   declare('kubernetes.Semver.major(): int', ({ numbers }: SemverValue) => numbers[0]),

@@ -42,6 +42,14 @@ export const addons: readonly KnownImage[] = [
     programs: [`metallb-${name}`],
     aliases: [name],
   })),
+  {
+    repository: 'registry.k8s.io/dra-example-driver/dra-example-driver',
+    tags: { versions: '0.1..0.3', withoutLatest: true },
+    megabytes: 58,
+    program: 'dra-example-kubeletplugin',
+    programs: ['dra-example-kubeletplugin'],
+    commandOnly: true,
+  },
   flannel('ghcr.io/flannel-io/flannel'),
   flannel('docker.io/flannel/flannel'),
   {

@@ -1,11 +1,12 @@
 // The node authorizer: a kubelet may access its own node, lease and pods, and only the secrets, config maps, claims and accounts that pods
 // on its node refer to.
-import type { PodSpec } from '../../../api/generated/core-v1.ts';
+import type { Pod, PodSpec } from '../../../api/generated/core-v1.ts';
 import type { WatchCaches } from '../storage/watch-caches.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
 import { nodeNameOf } from '../stages/user.ts';
 import { nodeRules } from '../bootstrap/cluster-roles.ts';
 import { ruleAllows, type Attributes, type Decision } from './rbac-authorizer.ts';
+import { claimKeysOf } from '../../../api/resource/claims.ts';
 
 /** Returns undefined if the user is not a node or it has no opinion. RBAC decides then. */
 export class NodeAuthorizer {
@@ -58,6 +59,13 @@ export class NodeAuthorizer {
         if (attributes.verb !== 'create' || name === '') return 'can only create tokens for individual service accounts';
         return subresource === 'token' ? this.related(node, attributes, uses) : 'can only create token subresource of serviceaccount';
       }
+      case 'resourceclaims.resource.k8s.io': {
+        const claims = (pod: StoredObject): boolean => claimKeysOf(pod as unknown as Pod).includes(`${namespace}/${name}`);
+        return this.checkGet(node, attributes, () => this.anyPod(node, namespace, claims));
+      }
+      case 'resourceslices.resource.k8s.io':
+        if (!['list', 'watch', 'deletecollection'].includes(attributes.verb)) return undefined;
+        return selectsNode(node, attributes) ? '' : 'can only list/watch/deletecollection resourceslices with nodeName field selector';
       case 'nodes.':
         return checkNode(node, attributes);
       case 'pods.':
@@ -98,8 +106,7 @@ export class NodeAuthorizer {
     if (subresource !== '') return undefined;
     if (verb === 'get') return this.related(node, attributes, isOwn);
     if (verb !== 'list' && verb !== 'watch') return undefined;
-    if (attributes.fieldSelector?.split(',').some((term) => term === `spec.nodeName=${node}` || term === `spec.nodeName==${node}`) === true)
-      return '';
+    if (selectsNode(node, attributes)) return '';
     return name !== '' ? this.related(node, attributes, isOwn) : 'can only list/watch pods with spec.nodeName field selector';
   }
 
@@ -129,6 +136,9 @@ export class NodeAuthorizer {
     return false;
   }
 }
+
+const selectsNode = (node: string, { fieldSelector }: Attributes): boolean =>
+  fieldSelector?.split(',').some((term) => term === `spec.nodeName=${node}` || term === `spec.nodeName==${node}`) === true;
 
 function checkNode(node: string, { verb, subresource, name }: Attributes): string | undefined {
   if (subresource === 'status') return verb === 'update' || verb === 'patch' ? '' : undefined;

@@ -28,6 +28,7 @@ const indexers: Readonly<Record<string, Indexers>> = {
   replicasets: { owner: byOwner },
   controllerrevisions: { owner: byOwner },
   jobs: { owner: byOwner },
+  resourceclaims: { owner: byOwner },
   endpointslices: {
     service: (slice) => [`${slice.metadata.namespace ?? ''}/${slice.metadata.labels?.['kubernetes.io/service-name'] ?? ''}`],
   },

@@ -136,7 +136,7 @@ export const podTopologySpread: Plugin = {
   queueingHint: (event, pod) => {
     if (event.kind === 'node-added') return hasAllKeys(event.node, pod.hardSpread);
     if (event.kind === 'node-changed') return event.what.has('labels') || event.what.has('taints');
-    if (event.kind === 'volume-changed') return false;
+    if (!('pod' in event)) return false;
     return (
       event.pod.namespace === pod.namespace &&
       pod.hardSpread.some(({ matches }) => matches(event.pod.labels) || (event.kind === 'pod-changed' && matches(event.old.labels)))

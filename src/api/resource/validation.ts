@@ -1,0 +1,162 @@
+// Validation of claims and slices. The API server adds the checks that need CEL or the namespace (registry/device-requests.ts).
+import { validateNodeSelector } from '../core/placement-validation.ts';
+import type { PodResourceClaim } from '../generated/core-v1.ts';
+import type {
+  Device,
+  DeviceRequest,
+  ExactDeviceRequest,
+  ResourceClaim,
+  ResourceClaimSpec,
+  ResourceSlice,
+} from '../generated/resource-v1.ts';
+import { isDns1123Label, isDns1123Subdomain } from '../meta/names.ts';
+import { checkNonNegative, checkOneOf, checkText, duplicate, forbidden, invalid, required, tooMany } from '../validation/field-error.ts';
+import type { FieldErrors } from '../validation/field-error.ts';
+import { immutableField } from '../validation/metadata.ts';
+import { alternativesOf, maxAlternatives, maxConsumers, maxDevicesPerClaim } from './claims.ts';
+
+const maxDevicesPerSlice = 128;
+
+/** Checks a list whose items have unique names, and then each item. */
+function checkNamed<T extends { readonly name: string }>(
+  errors: FieldErrors,
+  items: readonly T[],
+  field: string,
+  max: number,
+  check: (item: T, field: string) => void,
+): void {
+  if (items.length > max) return void errors.push(tooMany(field, items.length, max));
+  items.forEach((item, index) => {
+    const at = `${field}[${index}]`;
+    checkText(errors, item.name, `${at}.name`, isDns1123Label);
+    if (items.findIndex(({ name }) => name === item.name) < index) errors.push(duplicate(`${at}.name`, item.name));
+    check(item, at);
+  });
+}
+
+function checkRequiredName(errors: FieldErrors, name: string | undefined, field: string): void {
+  if (name) checkText(errors, name, field, isDns1123Subdomain);
+  else errors.push(required(field));
+}
+
+export function validatePodClaims(errors: FieldErrors, claims: readonly PodResourceClaim[], field: string): void {
+  checkNamed(errors, claims, field, Infinity, (claim, at) => {
+    const given = (['resourceClaimName', 'resourceClaimTemplateName'] as const).filter((key) => claim[key] !== undefined);
+    if (given.length === 0) errors.push(invalid(at, claim, 'must specify one of: `resourceClaimName`, `resourceClaimTemplateName`'));
+    if (given.length > 1)
+      errors.push(invalid(at, claim, 'at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified'));
+    for (const key of given) checkText(errors, claim[key], `${at}.${key}`, isDns1123Subdomain);
+  });
+}
+
+function checkAlternative(errors: FieldErrors, { deviceClassName, allocationMode, count = 0 }: ExactDeviceRequest, field: string): void {
+  checkRequiredName(errors, deviceClassName, `${field}.deviceClassName`);
+  checkOneOf(errors, allocationMode, `${field}.allocationMode`, ['All', 'ExactCount']);
+  if (allocationMode === 'All' && count !== 0)
+    errors.push(invalid(`${field}.count`, count, "must not be specified when allocationMode is 'All'"));
+  if (allocationMode === 'ExactCount' && count <= 0) errors.push(invalid(`${field}.count`, count, 'must be greater than zero'));
+}
+
+function checkRequest(errors: FieldErrors, { exactly, firstAvailable = [] }: DeviceRequest, field: string): void {
+  const rule = 'exactly one of `exactly` or `firstAvailable` is required';
+  if (exactly === undefined && firstAvailable.length === 0) errors.push(required(field, rule));
+  else if (exactly === undefined)
+    checkNamed(errors, firstAvailable, `${field}.firstAvailable`, maxAlternatives, (each, at) => checkAlternative(errors, each, at));
+  else if (firstAvailable.length > 0) errors.push(invalid(field, null, `${rule}, but multiple fields are set`));
+  else checkAlternative(errors, exactly, `${field}.exactly`);
+}
+
+function checkReference(errors: FieldErrors, name: string, spec: ResourceClaimSpec | undefined, field: string): void {
+  if (spec?.devices?.requests?.some((request) => [request, ...alternativesOf(request)].some((each) => each.name === name))) return;
+  errors.push(
+    invalid(field, name, "must be the name of a request in the claim or the name of a request and a subrequest separated by '/'"),
+  );
+}
+
+export function validateClaimSpec(spec: ResourceClaimSpec | undefined, field: string): FieldErrors {
+  const errors: FieldErrors = [];
+  const { requests = [], constraints = [], config = [] } = spec?.devices ?? {};
+  const checkReferences = (names: readonly string[] | undefined, at: string): void =>
+    names?.forEach((name, index) => checkReference(errors, name, spec, `${at}.requests[${index}]`));
+  checkNamed(errors, requests, `${field}.devices.requests`, maxDevicesPerClaim, (each, at) => checkRequest(errors, each, at));
+  constraints.forEach((constraint, index) => {
+    const at = `${field}.devices.constraints[${index}]`;
+    const key = constraint.distinctAttribute === undefined ? 'matchAttribute' : 'distinctAttribute';
+    checkReferences(constraint.requests, at);
+    if (!constraint[key]) errors.push(required(`${at}.${key}`));
+    else if (!constraint[key].includes('/')) errors.push(invalid(`${at}.${key}`, constraint[key], 'must include a domain'));
+  });
+  config.forEach((entry, index) => {
+    const at = `${field}.devices.config[${index}]`;
+    checkReferences(entry.requests, at);
+    if (entry.opaque === undefined) errors.push(required(`${at}.opaque`));
+    else checkRequiredName(errors, entry.opaque.driver?.toLowerCase(), `${at}.opaque.driver`);
+  });
+  return errors;
+}
+
+export function validateSameSpec(object: { readonly spec: unknown }, old: { readonly spec: unknown }): FieldErrors {
+  const errors: FieldErrors = [];
+  immutableField(errors, object.spec, old.spec, 'spec');
+  return errors;
+}
+
+export function validateClaimStatus({ metadata, spec, status }: ResourceClaim, old: ResourceClaim): FieldErrors {
+  const errors: FieldErrors = [];
+  const { allocation, reservedFor = [], devices = [] } = status ?? {};
+  const results = allocation?.devices?.results ?? [];
+  if (reservedFor.length > maxConsumers) errors.push(tooMany('status.reservedFor', reservedFor.length, maxConsumers));
+  reservedFor.forEach((consumer, index) => {
+    for (const key of ['resource', 'name', 'uid'] as const)
+      if (!consumer[key]) errors.push(required(`status.reservedFor[${index}].${key}`));
+  });
+  devices.forEach(({ driver, pool, device }, index) => {
+    if (!results.some((each) => each.driver === driver && each.pool === pool && each.device === device))
+      errors.push(invalid(`status.devices[${index}]`, `${driver}/${pool}/${device}`, 'must be an allocated device in the claim'));
+  });
+  if (allocation === undefined) {
+    if (reservedFor.length > 0) errors.push(forbidden('status.reservedFor', 'may not be specified when `allocated` is not set'));
+    return errors;
+  }
+  if (metadata.deletionTimestamp !== undefined && reservedFor.some(({ uid }) => !old.status?.reservedFor?.some((each) => each.uid === uid)))
+    errors.push(
+      forbidden('status.reservedFor', 'new entries may not be added while `deallocationRequested` or `deletionTimestamp` are set'),
+    );
+  if (old.status?.allocation !== undefined) immutableField(errors, allocation, old.status.allocation, 'status.allocation');
+  results.forEach(({ request }, index) => checkReference(errors, request, spec, `status.allocation.devices.results[${index}].request`));
+  if (allocation.nodeSelector !== undefined) validateNodeSelector(errors, allocation.nodeSelector, 'status.allocation.nodeSelector');
+  return errors;
+}
+
+function checkNodeSelector(errors: FieldErrors, { nodeSelector }: Pick<Device, 'nodeSelector'>, field: string): void {
+  if (nodeSelector === undefined) return;
+  const terms = nodeSelector.nodeSelectorTerms;
+  validateNodeSelector(errors, nodeSelector, `${field}.nodeSelector`);
+  if (terms?.length !== 1)
+    errors.push(invalid(`${field}.nodeSelector.nodeSelectorTerms`, terms, 'must have exactly one node selector term'));
+}
+
+export function validateSlice({ spec }: ResourceSlice, old?: ResourceSlice): FieldErrors {
+  const errors: FieldErrors = [];
+  const { name = '', generation, resourceSliceCount = 0 } = spec.pool ?? {};
+  checkRequiredName(errors, spec.driver?.toLowerCase(), 'spec.driver');
+  for (const part of name.split('/')) checkRequiredName(errors, part, 'spec.pool.name');
+  checkNonNegative(errors, generation, 'spec.pool.generation');
+  if (resourceSliceCount <= 0) errors.push(invalid('spec.pool.resourceSliceCount', resourceSliceCount, 'must be greater than zero'));
+  if (old !== undefined) {
+    immutableField(errors, name, old.spec.pool.name, 'spec.pool.name');
+    for (const key of ['driver', 'nodeName'] as const) immutableField(errors, spec[key], old.spec[key], `spec.${key}`);
+  }
+  const given = (['nodeName', 'nodeSelector', 'allNodes', 'perDeviceNodeSelection'] as const).filter((key) => spec[key]);
+  const rule = 'exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required';
+  if (given.length === 0) errors.push(required('spec', rule));
+  if (given.length > 1) errors.push(invalid('spec', `{\`${given.join('`, `')}\`}`, `${rule}, but multiple fields are set`));
+  checkNodeSelector(errors, spec, 'spec');
+  checkNamed(errors, spec.devices ?? [], 'spec.devices', maxDevicesPerSlice, (device, at) => {
+    checkNodeSelector(errors, device, at);
+    for (const [key, attribute] of Object.entries(device.attributes ?? {}))
+      if (Object.keys(attribute ?? {}).length !== 1)
+        errors.push(invalid(`${at}.attributes[${key}]`, attribute, 'exactly one value must be specified'));
+  });
+  return errors;
+}
