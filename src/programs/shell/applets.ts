@@ -17,6 +17,7 @@ import { dd, fallocate } from './coreutils/fallocate.ts';
 import { openssl } from './coreutils/openssl.ts';
 import { mountTools } from './coreutils/mount-tools.ts';
 import { userTools } from './coreutils/user-tools.ts';
+import { scriptTools } from './coreutils/script-tools.ts';
 
 export const coreutils: readonly Program[] = [
   ...fileTools,
@@ -38,6 +39,7 @@ export const coreutils: readonly Program[] = [
   ssh,
   ...mountTools,
   ...userTools,
+  ...scriptTools,
 ];
 
 /** main.ts adds the shells themselves. */

@@ -26,6 +26,11 @@ export function evaluateArithmetic(text: string, read: (name: string) => string,
       take(')');
       return value;
     }
+    if (/^(\+\+|--)$/.test(tokens[at] ?? '')) {
+      const [sign, name = ''] = [tokens[at++], tokens[at++]];
+      write(name, String((Number(read(name)) || 0) + (sign === '++' ? 1 : -1)));
+      return Number(read(name));
+    }
     if (take('!')) return primary() === 0 ? 1 : 0;
     if (take('-')) return -primary();
     if (take('+')) return primary();

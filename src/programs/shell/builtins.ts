@@ -10,6 +10,8 @@ import { setOptions } from './set-builtin.ts';
 import type { Job, Shell } from './shell.ts';
 import type { Streams } from './streams.ts';
 import { test } from './test-builtin.ts';
+import { unescape } from './escapes.ts';
+import { declareVariables, exportVariables, read } from './variable-builtins.ts';
 
 export type Builtin = (shell: Shell, args: readonly string[], streams: Streams) => Task<ExitCode>;
 
@@ -28,16 +30,6 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
   ['echo', plain(echo)],
   ['test', plain((shell, args) => (test(shell, args) ? 0 : 1))],
   [
-    '[[',
-    plain((shell, args, streams) => {
-      if (args[args.length - 1] !== ']]') {
-        streams.err(`${shell.name}: [[: missing ]]\n`);
-        return 2;
-      }
-      return test(shell, args.slice(0, -1)) ? 0 : 1;
-    }),
-  ],
-  [
     '[',
     plain((shell, args, streams) => {
       if (args[args.length - 1] !== ']') {
@@ -53,6 +45,7 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
     plain((shell, args) => {
       for (const name of args.filter((arg) => !arg.startsWith('-'))) {
         shell.variables.delete(name);
+        shell.arrays.delete(name);
         shell.exported.delete(name);
         shell.functions.delete(name);
       }
@@ -60,16 +53,8 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
     }),
   ],
   ['readonly', plain(exportVariables)],
-  [
-    'local',
-    plain((shell, args) => {
-      for (const arg of args) {
-        const equals = arg.indexOf('=');
-        shell.setVariable(equals < 0 ? arg : arg.slice(0, equals), equals < 0 ? '' : arg.slice(equals + 1));
-      }
-      return 0;
-    }),
-  ],
+  ['local', plain(declareVariables)],
+  ['declare', plain(declareVariables)],
   ['alias', plain(alias)],
   [
     'unalias',
@@ -277,15 +262,6 @@ function changeFolder(shell: Shell, args: readonly string[], streams: Streams): 
   return 0;
 }
 
-export function unescape(text: string): string {
-  const names: Record<string, string> = { n: '\n', t: '\t', r: '\r', a: '\x07', b: '\b', f: '\f', v: '\v', e: '\x1b', '\\': '\\' };
-  return text.replace(/\\(x[0-9a-fA-F]{1,2}|0[0-7]{0,3}|[0-7]{1,3}|.)/gs, (whole, code: string) => {
-    if (code.startsWith('x') && code.length > 1) return String.fromCharCode(parseInt(code.slice(1), 16));
-    if (/^[0-7]/.test(code)) return String.fromCharCode(parseInt(code, 8));
-    return names[code] ?? whole;
-  });
-}
-
 function echo(_: Shell, args: readonly string[], streams: Streams): ExitCode {
   let newline = true;
   let escapes = false;
@@ -300,29 +276,6 @@ function echo(_: Shell, args: readonly string[], streams: Streams): ExitCode {
   let text = args.slice(start).join(' ');
   if (escapes) text = unescape(text);
   streams.out(newline ? `${text}\n` : text);
-  return 0;
-}
-
-function exportVariables(shell: Shell, args: readonly string[], streams: Streams): ExitCode {
-  if (args.length === 0 || args[0] === '-p') {
-    for (const name of [...shell.exported].sort()) {
-      const value = shell.get(name) ?? '';
-      streams.out(
-        shell.name.endsWith('bash') ? `declare -x ${name}="${value.replace(/["$`\\]/g, '\\$&')}"\n` : `export ${name}='${value}'\n`,
-      );
-    }
-    return 0;
-  }
-  for (const arg of args) {
-    const equals = arg.indexOf('=');
-    const name = equals < 0 ? arg : arg.slice(0, equals);
-    if (!/^[A-Za-z_]\w*$/.test(name)) {
-      streams.err(`${shell.name}: export: \`${arg}': not a valid identifier\n`);
-      return 1;
-    }
-    if (equals >= 0) shell.setVariable(name, arg.slice(equals + 1));
-    shell.exported.add(name);
-  }
   return 0;
 }
 
@@ -353,23 +306,4 @@ function* source(shell: Shell, args: readonly string[], streams: Streams): Task<
     if (error instanceof ReturnFrom) return error.code;
     throw error;
   }
-}
-
-function* read(shell: Shell, args: readonly string[], streams: Streams): Task<ExitCode> {
-  const names = args.filter((arg) => !arg.startsWith('-'));
-  if (args.includes('-p')) streams.err(names.shift() ?? '');
-  const line = yield* shell.readLine(streams.input);
-  if (line === undefined) {
-    for (const name of names) shell.setVariable(name, '');
-    return 1;
-  }
-  const targets = names.length === 0 ? ['REPLY'] : names;
-  let rest = line.trim();
-  targets.forEach((name, index) => {
-    if (index === targets.length - 1) return shell.setVariable(name, rest);
-    const match = /^(\S*)\s*([\s\S]*)$/.exec(rest);
-    shell.setVariable(name, match?.[1] ?? '');
-    rest = match?.[2] ?? '';
-  });
-  return 0;
 }

@@ -1,4 +1,4 @@
-// Runs compound commands: groups, subshells, function definitions, if, for, while and case.
+// Runs compound commands: groups, subshells, function definitions, if, for, while, case, `[[ ]]` and `(( ))`.
 import type { ExitCode } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
 import { ExitShell, LoopControl, ReturnFrom } from './control.ts';
@@ -6,6 +6,7 @@ import { matchPattern } from './glob.ts';
 import type { Shell } from './shell.ts';
 import type { Streams } from './streams.ts';
 import type { Command, List } from './syntax.ts';
+import { holds } from './conditional.ts';
 
 export function* runCompound(shell: Shell, command: Exclude<Command, { type: 'simple' }>, streams: Streams): Task<ExitCode> {
   switch (command.type) {
@@ -27,6 +28,12 @@ export function* runCompound(shell: Shell, command: Exclude<Command, { type: 'si
       for (const branch of command.branches)
         if (yield* shell.condition(branch.condition, streams)) return yield* shell.runList(branch.body, streams);
       return command.otherwise === undefined ? 0 : yield* shell.runList(command.otherwise, streams);
+    case 'condition':
+      return (yield* holds(shell, command.condition, streams)) ? 0 : 1;
+    case 'arithmetic':
+      return (yield* shell.expansion.arithmetic(command.expression, streams)) === 0 ? 1 : 0;
+    case 'count':
+      return yield* runCount(shell, command, streams);
     case 'for':
       return yield* runFor(shell, command, streams);
     case 'while':
@@ -50,6 +57,18 @@ function* runFor(shell: Shell, command: Extract<Command, { type: 'for' }>, strea
     if (step === 'break') break;
   }
   return code;
+}
+
+function* runCount(shell: Shell, { expressions, body }: Extract<Command, { type: 'count' }>, streams: Streams): Task<ExitCode> {
+  const [start = '', test = '', step = ''] = expressions;
+  const compute = (expression: string) => shell.expansion.arithmetic(expression.trim() || '1', streams);
+  shell.lastCode = 0;
+  for (yield* compute(start); (yield* compute(test)) !== 0; yield* compute(step)) {
+    if (shell.interrupted) return interruptedCode;
+    if ((yield* loopBody(shell, body, streams)) === 'break') break;
+    yield* shell.host.clock.sleep(1);
+  }
+  return shell.lastCode;
 }
 
 function* runWhile(shell: Shell, command: Extract<Command, { type: 'while' }>, streams: Streams): Task<ExitCode> {

@@ -16,6 +16,7 @@ export interface ExpansionContext {
   /** Single letters, as `set` takes them. */
   readonly options: ReadonlySet<string>;
   get(name: string): string | undefined;
+  itemsOf(name: string): readonly string[];
   setVariable(name: string, value: string): void;
   /** Runs a script and returns its output without trailing newlines. */
   capture(script: List, streams: Streams): Task<string>;
@@ -123,20 +124,8 @@ export class Expansion {
     switch (part.type) {
       case 'text':
         return part.text;
-      case 'arithmetic': {
-        const text = (yield* this.text(parseInner(part.expression), streams)) as string;
-        try {
-          return String(
-            evaluateArithmetic(
-              text,
-              (name) => this.shell.get(name) ?? '',
-              (name, value) => this.shell.setVariable(name, value),
-            ),
-          );
-        } catch (error) {
-          throw new ExpansionError(error instanceof Error ? error.message : String(error));
-        }
-      }
+      case 'arithmetic':
+        return String(yield* this.arithmetic(part.expression, streams));
       case 'command':
         return yield* this.shell.capture(part.script, streams);
       case 'variable':
@@ -144,10 +133,30 @@ export class Expansion {
     }
   }
 
+  *arithmetic(expression: string, streams: Streams): Task<number> {
+    const text = yield* this.text(parseInner(expression), streams);
+    try {
+      return evaluateArithmetic(
+        text,
+        (name) => this.shell.get(name) ?? '',
+        (name, value) => this.shell.setVariable(name, value),
+      );
+    } catch (error) {
+      throw new ExpansionError(error instanceof Error ? error.message : String(error));
+    }
+  }
+
   private *variable(part: Extract<Word[number], { type: 'variable' }>, streams: Streams): Task<string | string[]> {
-    const { name, operator } = part;
+    const { name, operator, index } = part;
     if ((name === '@' || (name === '*' && !part.quoted)) && operator === '') return [...this.shell.args];
-    const value = this.shell.get(name);
+    let value = this.shell.get(name);
+    if (index === '@' || index === '*') {
+      const items = this.shell.itemsOf(name);
+      if (operator === '!') return [...items.keys()].map(String);
+      if (operator === '#' && part.argument === undefined) return String(items.length);
+      if (operator === '' && index === '@' && part.quoted) return [...items];
+      value = items.join(' ');
+    } else if (index !== undefined) value = this.shell.itemsOf(name).at(yield* this.arithmetic(index, streams));
     const argument = part.argument === undefined ? '' : yield* this.text(part.argument, streams);
     const unset = value === undefined || (operator.startsWith(':') && operator.length === 2 && value === '');
     switch (operator) {
@@ -155,6 +164,12 @@ export class Expansion {
         // `${#x}` has no argument, `${x#pattern}` has one.
         if (part.argument === undefined) return String((value ?? '').length);
         return stripPrefix(value ?? '', argument, false);
+      case '!':
+        return this.shell.get(value ?? '') ?? '';
+      case '^^':
+        return (value ?? '').toUpperCase();
+      case ',,':
+        return (value ?? '').toLowerCase();
       case '##':
         return stripPrefix(value ?? '', argument, true);
       case '%':

@@ -1,5 +1,6 @@
 // Shell text to tokens: words with their quotes and substitutions, operators, here-documents.
 import { type List, ShellSyntaxError, type Word, type WordPart } from './syntax.ts';
+import { unescape } from './escapes.ts';
 
 const operators = ['&&', '||', ';;', '<<<', '<<-', '<<', '>>', '>&', '<&', '&>', ';', '&', '|', '(', ')', '<', '>', '\n'];
 
@@ -48,6 +49,25 @@ export class Lexer {
     const token = this.peek();
     this.peeked = undefined;
     return token;
+  }
+
+  /** Takes `((...))` if it starts at `at`, and returns its inside. Two nested subshells are left alone. */
+  doubleParentheses(at: number): string | undefined {
+    const { text } = this;
+    if (!text.startsWith('((', at)) return undefined;
+    let end = at + 2;
+    for (let depth = 1; depth > 0 && end < text.length; end++) depth += nesting(text[end]);
+    if (text[end] !== ')') return undefined;
+    this.position = end + 1;
+    this.peeked = undefined;
+    return text.slice(at + 2, end - 1);
+  }
+
+  /** The word after `=~`, in which parentheses and `|` are no operators. */
+  regularExpression(): Word {
+    while (this.text[this.position] === ' ') this.position++;
+    let depth = 0;
+    return this.word((c) => (depth += nesting(c)) < 0 || (depth === 0 && ' \t\n'.includes(c)));
   }
 
   private scan(): Token {
@@ -168,12 +188,12 @@ export class Lexer {
       this.position = end + 1;
       return { type: 'command', script: this.nested.whole(script), quoted };
     }
-    if (text.startsWith('$((', this.position)) {
-      const end = text.indexOf('))', this.position);
-      if (end < 0) throw new ShellSyntaxError('unexpected end of file', true);
-      const expression = text.slice(this.position + 3, end);
-      this.position = end + 2;
-      return { type: 'arithmetic', expression, quoted };
+    const expression = this.doubleParentheses(this.position + 1);
+    if (expression !== undefined) return { type: 'arithmetic', expression, quoted };
+    const escaped = quoted ? null : /^\$'((?:\\.|[^'\\])*)'/s.exec(text.slice(this.position));
+    if (escaped !== null) {
+      this.position += escaped[0].length;
+      return { type: 'text', text: unescape((escaped[1] ?? '').replaceAll("\\'", "'")), quoted: true };
     }
     if (text.startsWith('$(', this.position)) {
       const inner = this.nested.upToParenthesis(text, this.position + 2);
@@ -191,25 +211,27 @@ export class Lexer {
 
   private braced(quoted: boolean): WordPart {
     this.position += 2;
-    const head = /^(#?)([A-Za-z_][A-Za-z0-9_]*|[0-9]+|[@*#?$!-])/.exec(this.text.slice(this.position, this.position + 256));
+    const head = /^([#!]?)([A-Za-z_]\w*|[0-9]+|[@*#?$!-])(?:\[([^\]]+)\])?/.exec(this.text.slice(this.position, this.position + 256));
     if (head === null) throw new ShellSyntaxError('bad substitution');
     this.position += (head[0] as string).length;
-    const name = head[2] as string;
-    if (head[1] === '#' && this.text[this.position] === '}') {
+    const [, prefix = '', name = '', index] = head;
+    if (prefix !== '' && this.text[this.position] === '}') {
       this.position++;
-      return { type: 'variable', name, operator: '#', argument: undefined, quoted };
+      return { type: 'variable', name, index, operator: prefix, argument: undefined, quoted };
     }
-    const operator = /^(:-|:=|:\?|:\+|-|=|\?|\+|##|#|%%|%|\/\/|\/|:)/.exec(this.text.slice(this.position, this.position + 2))?.[0] ?? '';
+    const operator =
+      /^(:-|:=|:\?|:\+|-|=|\?|\+|##|#|%%|%|\/\/|\/|:|\^\^|,,)/.exec(this.text.slice(this.position, this.position + 2))?.[0] ?? '';
     this.position += operator.length;
     let argument: Word | undefined;
     if (operator !== '') argument = this.word((c) => c === '}');
     if (this.text[this.position] !== '}')
       throw new ShellSyntaxError("unexpected EOF while looking for matching `}'", this.text[this.position] === undefined);
     this.position++;
-    return { type: 'variable', name, operator, argument, quoted };
+    return { type: 'variable', name, index, operator, argument, quoted };
   }
 }
 
+const nesting = (c: string | undefined): number => Number(c === '(') - Number(c === ')');
 const emptyQuotes: WordPart = { type: 'text', text: '', quoted: true };
 
 /** The parts of a word in their order; characters that follow each other are one part. */

@@ -1,6 +1,9 @@
 // The grammar of the shell: tokens to the tree of syntax.ts.
 import { Lexer, type NestedScripts, type Token } from './lexer.ts';
 import { type Command, type List, type ListItem, type Pipeline, type Redirect, ShellSyntaxError, type Word } from './syntax.ts';
+import type { Assignment } from './syntax.ts';
+import { declares, parseAssignment } from './assignment.ts';
+import { parseCondition } from './conditional.ts';
 
 const reserved = new Set(['if', 'then', 'elif', 'else', 'fi', 'for', 'in', 'do', 'done', 'while', 'until', 'case', 'esac', '{', '}', '!']);
 
@@ -128,6 +131,8 @@ class Parser {
 
   private command(): Command {
     const token = this.lexer.peek();
+    const expression = this.lexer.doubleParentheses(token.at);
+    if (expression !== undefined) return { type: 'arithmetic', expression, redirects: this.redirects() };
     if (token.type === 'operator' && token.text === '(') {
       this.lexer.next();
       const body = this.body(')');
@@ -137,6 +142,12 @@ class Parser {
     }
     const keyword = this.plainWord(token);
     switch (keyword) {
+      case '[[':
+        this.lexer.next();
+        return { type: 'condition', condition: parseCondition(this.lexer), redirects: this.redirects() };
+      case 'function':
+        this.lexer.next();
+        return this.functionAfter(this.lexer.next());
       case 'if':
         return this.ifCommand();
       case 'for':
@@ -171,6 +182,16 @@ class Parser {
     return this.simple();
   }
 
+  private functionAfter(name: Token): Command {
+    if (this.isOperator('(')) {
+      this.lexer.next();
+      if (!this.isOperator(')')) throw new ShellSyntaxError(`syntax error near unexpected token \`${this.shown(this.lexer.peek())}'`);
+      this.lexer.next();
+    }
+    this.skipNewlines();
+    return { type: 'function', name: this.shown(name), body: this.command(), redirects: [] };
+  }
+
   private ifCommand(): Command {
     this.lexer.next();
     const branches: { condition: List; body: List }[] = [];
@@ -191,6 +212,8 @@ class Parser {
 
   private forCommand(): Command {
     this.lexer.next();
+    const expressions = this.lexer.doubleParentheses(this.lexer.peek().at)?.split(';');
+    if (expressions !== undefined) return { type: 'count', expressions, body: this.forBody(), redirects: this.redirects() };
     const name = this.plainWord(this.lexer.next());
     if (name === undefined || !/^[A-Za-z_]\w*$/.test(name)) throw new ShellSyntaxError(`\`${name ?? ''}': not a valid identifier`);
     this.skipNewlines();
@@ -205,12 +228,16 @@ class Parser {
         this.lexer.next();
       }
     }
+    return { type: 'for', name, words, body: this.forBody(), redirects: this.redirects() };
+  }
+
+  private forBody(): List {
     if (this.isOperator(';')) this.lexer.next();
     this.skipNewlines();
     this.expectWord('do');
     const body = this.body('done');
     this.expectWord('done');
-    return { type: 'for', name, words, body, redirects: this.redirects() };
+    return body;
   }
 
   private caseCommand(): Command {
@@ -283,7 +310,7 @@ class Parser {
   }
 
   private simple(): Command {
-    const assignments: { name: string; value: Word }[] = [];
+    const assignments: Assignment[] = [];
     const words: Word[] = [];
     const redirects: Redirect[] = [];
     for (;;) {
@@ -293,25 +320,17 @@ class Parser {
       }
       const token = this.lexer.peek();
       if (token.type !== 'word') break;
-      if (words.length === 0) {
-        const expanded = this.expandAlias(token);
-        if (expanded) continue;
-        const assignment = assignmentOf(token.word);
-        if (assignment !== undefined) {
-          assignments.push(assignment);
-          this.lexer.next();
-          continue;
-        }
+      if (words.length === 0 && this.expandAlias(token)) continue;
+      const assignment = words[0] === undefined || declares(words[0]) ? parseAssignment(this.lexer) : undefined;
+      if (assignment !== undefined) {
+        if (words.length === 0 || assignment.items !== undefined) assignments.push(assignment);
+        // The value in `export a=$b` is not split into words.
+        else words.push(token.word.map((part) => ({ ...part, quoted: true })));
+        continue;
       }
       this.lexer.next();
       words.push(token.word);
-      if (words.length === 1 && this.isOperator('(') && this.plainWord(token) !== undefined) {
-        this.lexer.next();
-        if (!this.isOperator(')')) throw new ShellSyntaxError(`syntax error near unexpected token \`${this.shown(this.lexer.peek())}'`);
-        this.lexer.next();
-        this.skipNewlines();
-        return { type: 'function', name: this.plainWord(token) as string, body: this.command(), redirects: [] };
-      }
+      if (words.length === 1 && this.isOperator('(') && this.plainWord(token) !== undefined) return this.functionAfter(token);
     }
     if (words.length === 0 && assignments.length === 0 && redirects.length === 0) {
       const token = this.lexer.peek();
@@ -338,16 +357,4 @@ class Parser {
     this.expanded.add(`${name}@${this.lexer.text.length - token.at}`);
     return true;
   }
-}
-
-function assignmentOf(word: Word): { name: string; value: Word } | undefined {
-  const first = word[0];
-  if (first?.type !== 'text' || first.quoted) return undefined;
-  const match = /^([A-Za-z_]\w*)=/.exec(first.text);
-  if (match === null) return undefined;
-  const rest = first.text.slice((match[0] as string).length);
-  return {
-    name: match[1] as string,
-    value: [...(rest === '' ? [] : [{ type: 'text', text: rest, quoted: false } as const]), ...word.slice(1)],
-  };
 }

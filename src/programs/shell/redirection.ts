@@ -1,5 +1,7 @@
 // Redirections: files, here-documents and copies in place of a command's streams.
+import { NetworkError } from '../../kernel/network/network-error.ts';
 import type { Task } from '../../kernel/task.ts';
+import { DnsError, resolve } from '../../wire/dns-resolver.ts';
 import { absolutePath, contentText, isFile, isFolder, readFileText, refusalOf, whyUnreadable } from './files.ts';
 import type { Shell } from './shell.ts';
 import type { Streams } from './streams.ts';
@@ -29,6 +31,12 @@ export function* redirect(shell: Shell, redirects: readonly Redirect[], streams:
       else if (target === '-') err = discard;
       continue;
     }
+    if (target.startsWith('/dev/tcp/') && shell.name.includes('bash')) {
+      if (!(yield* connects(shell, target, streams))) return undefined;
+      if (fd === 1) out = discard;
+      if (fd === 0) input = undefined;
+      continue;
+    }
     const path = absolutePath(host, target, shell.cwd);
     if (operator === '<') {
       const text = readFileText(host.disk, path);
@@ -47,6 +55,22 @@ export function* redirect(shell: Shell, redirects: readonly Redirect[], streams:
     else out = write;
   }
   return { input, out, err };
+}
+
+/** Scripts open `/dev/tcp/HOST/PORT` to wait for a port. Here it connects, but carries no data. */
+function* connects({ host, name }: Shell, target: string, streams: Streams): Task<boolean> {
+  const [server = '', port = ''] = target.split('/').slice(3);
+  try {
+    const [address] = yield* resolve(host, server);
+    (yield* host.network.dial(`${address}:${port}`)).close();
+    return true;
+  } catch (error) {
+    if (error instanceof DnsError) streams.err(`${name}: ${server}: Name or service not known\n`);
+    else if (error instanceof NetworkError)
+      streams.err(`${name}: ${target}: Connection ${error.code === 'ECONNREFUSED' ? 'refused' : 'timed out'}\n`);
+    else throw error;
+    return false;
+  }
 }
 
 function openForWriting(

@@ -172,3 +172,26 @@ describe('shell-session', () => {
     expect(shell.complete('nslo')).toEqual(['nslookup']);
   });
 });
+
+// The expected texts are what GNU bash prints.
+it.each([
+  ['[[ mysql-12 =~ -([0-9]+)$ ]] || exit 1; n=${BASH_REMATCH[1]}; echo $((100 + $n))', '112\n'],
+  ['x="a b"; [[ $x == a* && ! ( -z $x || $x == "a*" ) ]] && echo yes; [[ $none ]] || echo no', 'yes\nno\n'],
+  ['[[ a.b =~ ^(x|a)"."b$ ]]; echo $?; [[ axb =~ a\\.b ]]; echo $?', '0\n1\n'],
+  ['a=(1 "2 3"); a+=(4); for x in "${a[@]}"; do echo $x; done; echo ${#a[@]} ${a[-1]} ${!a[@]}', '1\n2 3\n4\n3 4 0 1 2\n'],
+  ['for ((i = 0; i < 3; ++i)); do ((i == 1)) && continue; echo $(( (i + (1)) * 2 )); done', '2\n6\n'],
+  ['false; rc=$?; a=1 b=$a; b+=2; echo $rc $b', '1 12\n'],
+  ['set -o pipefail; false | true; echo $?', '1\n'],
+  ['set -e; f() { false; echo on; }; f || echo no; for i in 1; do false && echo; done; echo end', 'on\nend\n'],
+  ['x=1; function f { local x=2; echo $x $y; }; y=3 f; echo $x $y', '2 3\n1\n'],
+  ["export x=$(echo a b); n=x; echo ${!n} ${x^^} $'c\\td'", 'a b A B c\td\n'],
+  ['IFS=, read -ra p <<< "a,b c"; read u v <<< " 1 2 3"; echo ${p[1]}/$v', 'b c/2 3\n'],
+  ['(echo > /dev/tcp/127.0.0.1/1) 2>/dev/null || echo closed', 'closed\n'],
+  ["echo 'a 1' | sed 's/[[:space:]]/_/' | grep -oE '_[[:digit:]]+'; echo a1 | tr -dc a-z", '_1\na'],
+  ['f=$(mktemp -d)/f; echo a > $f; cat $f', 'a\n'],
+])('bash: %s', (script, text) => expect(run(script, { program: 'bash', privileged: false }).text).toBe(text));
+
+it("runs a container's start script that installs tools it holds, and refuses other packages", () => {
+  const script = "apt-get update && apt-get install -y curl && apk add gettext && echo '$A ${B}' | A=1 B=2 envsubst '$B' && apk add gcc";
+  expect(run(script, { privileged: false })).toEqual({ text: expect.stringMatching(/\$A 2\n[^]*gcc \(no such package\)/), code: 1 });
+});

@@ -1,13 +1,12 @@
 // Runs parsed shell scripts: lists, pipelines, simple commands and jobs. Holds the state that they change.
 import type { ExitCode, Host, Mailbox, OperatingSystem, PrivilegedHost, Program } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
-import { builtins } from './builtins.ts';
 import { runCompound } from './compound.ts';
 import { ExitShell, LoopControl, ReturnFrom } from './control.ts';
 import { Expansion, ExpansionError } from './expansion.ts';
-import { runProgram } from './launch.ts';
 import { parseScript } from './parse.ts';
 import { redirect } from './redirection.ts';
+import { runSimple } from './simple-command.ts';
 import type { Streams } from './streams.ts';
 import { type Command, type List, type ListItem, type Pipeline, ShellSyntaxError } from './syntax.ts';
 
@@ -24,9 +23,15 @@ export interface Job {
 /** Programs of this room that a shell without the right to spawn runs within itself, as busybox does. */
 export type Applets = ReadonlyMap<string, Program>;
 
+/** `set -e` has already judged the commands inside these. */
+const checksItself = ({ type }: Command): boolean => ['if', 'for', 'count', 'while', 'case', 'group'].includes(type);
+
 export class Shell {
   readonly os: OperatingSystem | undefined;
   readonly variables = new Map<string, string>();
+  readonly arrays = new Map<string, readonly string[]>();
+  /** The outer values of the running function's local variables. */
+  shadowed: Map<string, string | undefined> | undefined;
   readonly exported = new Set<string>();
   readonly functions = new Map<string, Command>();
   readonly aliases = new Map<string, string>();
@@ -86,9 +91,14 @@ export class Shell {
       case 'HOSTNAME':
         return this.variables.get('HOSTNAME') ?? this.host.hostname;
     }
-    return this.variables.get(name);
+    return this.arrays.get(name)?.[0] ?? this.variables.get(name);
+  }
+  /** A plain variable counts as an array of one. */
+  itemsOf(name: string): readonly string[] {
+    return this.arrays.get(name) ?? [this.get(name) ?? []].flat();
   }
   setVariable(name: string, value: string, exported = false): void {
+    this.arrays.delete(name);
     this.variables.set(name, value);
     if (exported) this.exported.add(name);
   }
@@ -106,6 +116,7 @@ export class Shell {
   subshell(): Shell {
     const copy = new Shell(this.host, this.name, this.applets);
     for (const [key, value] of this.variables) copy.variables.set(key, value);
+    for (const [key, items] of this.arrays) copy.arrays.set(key, items);
     for (const key of this.exported) copy.exported.add(key);
     for (const [key, value] of this.functions) copy.functions.set(key, value);
     for (const [key, value] of this.aliases) copy.aliases.set(key, value);
@@ -171,10 +182,17 @@ export class Shell {
         return;
       }
       if ((join === '&&' && this.lastCode !== 0) || (join === '||' && this.lastCode === 0)) continue;
-      const code = yield* this.runPipeline(pipeline, streams);
-      this.lastCode = pipeline.negated ? Number(code === 0) : code;
-      const isLast = item.pipelines[item.pipelines.length - 1]?.pipeline === pipeline;
-      if (this.options.has('e') && this.lastCode !== 0 && isLast && !pipeline.negated && !this.testing) throw new ExitShell(this.lastCode);
+      const wasTesting = this.testing;
+      const isTested = wasTesting || pipeline.negated || item.pipelines.at(-1)?.pipeline !== pipeline;
+      this.testing = isTested;
+      try {
+        const code = yield* this.runPipeline(pipeline, streams);
+        this.lastCode = pipeline.negated ? Number(code === 0) : code;
+      } finally {
+        this.testing = wasTesting;
+      }
+      if (this.options.has('e') && this.lastCode !== 0 && !isTested && !pipeline.commands.every(checksItself))
+        throw new ExitShell(this.lastCode);
     }
   }
   /** Inside a condition `set -e` does not end the shell. */
@@ -269,7 +287,7 @@ export class Shell {
       input = pipe;
     }
     let code = 0;
-    for (const handle of handles) code = (yield* handle.join()) ?? 130;
+    for (const handle of handles) code = ((yield* handle.join()) ?? 130) || (this.options.has('p') ? code : 0);
     return code;
   }
 
@@ -291,53 +309,14 @@ export class Shell {
   }
 
   *runCommand(command: Command, streams: Streams): Task<ExitCode> {
-    if (command.type === 'simple') return yield* this.runSimple(command, streams);
-    const inner = yield* redirect(this, command.redirects, streams);
-    return inner === undefined ? 1 : yield* runCompound(this, command, inner);
-  }
-
-  private *runSimple(command: Extract<Command, { type: 'simple' }>, outer: Streams): Task<ExitCode> {
-    let words: string[];
     try {
-      words = yield* this.expansion.words(command.words, outer);
+      if (command.type === 'simple') return yield* runSimple(this, command, streams);
+      const inner = yield* redirect(this, command.redirects, streams);
+      return inner === undefined ? 1 : yield* runCompound(this, command, inner);
     } catch (error) {
       if (!(error instanceof ExpansionError)) throw error;
-      outer.err(`${this.name}: ${error.message}\n`);
+      streams.err(`${this.name}: ${error.message}\n`);
       return 1;
-    }
-    const streams = yield* redirect(this, command.redirects, outer);
-    if (streams === undefined) return 1;
-    const [name = '', ...args] = words;
-    const assigned: [string, string][] = [];
-    let substituted = 0;
-    for (const { name: key, value } of command.assignments) {
-      this.lastCode = 0;
-      assigned.push([key, yield* this.expansion.text(value, streams)]);
-      substituted = value.some((part) => part.type === 'command') ? this.lastCode : 0;
-    }
-    if (words.length === 0) {
-      for (const [key, value] of assigned) this.setVariable(key, value);
-      return substituted;
-    }
-    if (this.options.has('x')) streams.err(`+ ${words.join(' ')}\n`);
-    const body = this.functions.get(name);
-    if (body !== undefined) return yield* this.callFunction(body, args, streams);
-    const builtin = builtins.get(name);
-    if (builtin === undefined) return yield* runProgram(this, name, args, streams, assigned);
-    for (const [key, value] of assigned) this.setVariable(key, value);
-    return yield* builtin(this, args, streams);
-  }
-
-  private *callFunction(body: Command, args: readonly string[], streams: Streams): Task<ExitCode> {
-    const before = this.args;
-    this.args = args;
-    try {
-      return yield* this.runCommand(body, streams);
-    } catch (error) {
-      if (error instanceof ReturnFrom) return error.code;
-      throw error;
-    } finally {
-      this.args = before;
     }
   }
 

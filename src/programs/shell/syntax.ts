@@ -5,6 +5,8 @@ export type WordPart =
   | {
       readonly type: 'variable';
       readonly name: string;
+      /** `${name[index]}` */
+      readonly index?: string | undefined;
       readonly operator: string;
       readonly argument: Word | undefined;
       readonly quoted: boolean;
@@ -19,10 +21,30 @@ export interface Redirect {
   readonly target: Word;
 }
 
+export interface Assignment {
+  readonly name: string;
+  readonly value: Word;
+  /** `+=` */
+  readonly appends: boolean;
+  /** `name=(a b)` */
+  readonly items?: readonly Word[];
+}
+
+/** The inside of `[[ ]]`. */
+export type Condition =
+  | { readonly type: 'not'; readonly inner: Condition }
+  | { readonly type: '&&' | '||'; readonly left: Condition; readonly right: Condition }
+  | { readonly type: 'unary'; readonly operator: string; readonly operand: Word }
+  | { readonly type: 'binary'; readonly operator: string; readonly left: Word; readonly right: Word };
+
 export type Command =
+  | { readonly type: 'condition'; readonly condition: Condition; readonly redirects: readonly Redirect[] }
+  | { readonly type: 'arithmetic'; readonly expression: string; readonly redirects: readonly Redirect[] }
+  /** `for ((start; test; step))` */
+  | { readonly type: 'count'; readonly expressions: readonly string[]; readonly body: List; readonly redirects: readonly Redirect[] }
   | {
       readonly type: 'simple';
-      readonly assignments: readonly { readonly name: string; readonly value: Word }[];
+      readonly assignments: readonly Assignment[];
       readonly words: readonly Word[];
       readonly redirects: readonly Redirect[];
     }

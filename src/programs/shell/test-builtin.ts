@@ -18,6 +18,8 @@ export function test(shell: Shell, args: readonly string[]): boolean {
         return b !== '';
       case '-z':
         return b === '';
+      case '-v':
+        return shell.get(b) !== undefined;
       case '-e':
         return exists(shell.host.disk, path(b));
       case '-f':

@@ -11,6 +11,7 @@ import { packageStatusPath, packageVersion } from '../../images/releases.ts';
 import { osOf } from '../shell.ts';
 import { applet, getopt, simple } from './applet.ts';
 import { parseUrl } from './http-tools.ts';
+import { apk, aptInContainer } from './container-packages.ts';
 
 const listFolder = '/var/lib/apt/lists';
 /** Bytes per second, the same as for image pulls. */
@@ -245,7 +246,7 @@ function* unpack(host: Host, chosen: readonly Offer[], fail: (text: string) => E
   return 0;
 }
 
-/** Only a machine has packages; a container of this world is one program. */
+/** Only a machine has a package database. */
 function onMachine(host: Host): boolean {
   if (osOf(host) !== undefined) return true;
   host.output.error(
@@ -256,6 +257,7 @@ function onMachine(host: Host): boolean {
 }
 
 function* aptGet(host: Host, args: readonly string[]): Task<ExitCode> {
+  if (osOf(host) === undefined && host.user.uid === 0) return aptInContainer(host, args);
   if (!onMachine(host)) return 100;
   const verb = args.find((each) => !each.startsWith('-'));
   if (verb === 'update') return yield* update(host);
@@ -303,4 +305,4 @@ const aptCache = simple('apt-cache', (host, args) => {
   return 0;
 });
 
-export const aptTools: readonly Program[] = [applet('apt-get', aptGet), applet('apt', aptGet), applet('apt-mark', aptMark), aptCache];
+export const aptTools: readonly Program[] = [applet('apt-get', aptGet), applet('apt', aptGet), applet('apt-mark', aptMark), aptCache, apk];

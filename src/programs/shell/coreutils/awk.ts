@@ -1,5 +1,5 @@
 // A subset of awk, enough for one-liners.
-import { unescape } from '../builtins.ts';
+import { unescape } from '../escapes.ts';
 import { applet, getopt, inputs, linesOf } from './applet.ts';
 
 /** Fields by number, patterns, NR, print: the one-liners that people type. */

@@ -12,7 +12,10 @@ import { age, type CallRuntime, runtimeCaller, newestFirst, printLog, RuntimeErr
 const shortId = (id: string): string => id.replace(/^sha256:/, '').slice(0, 13);
 
 export const crictl = applet('crictl', function* (host, args) {
-  const { operands, ...options } = getopt(args, 'o:n:p:r:t:', ['name', 'tail', 'timeout', 'output', 'runtime-endpoint']);
+  // The options after the container's id belong to the command.
+  const idAt = args[0] === 'exec' ? args.findIndex((arg, index) => index > 0 && !arg.startsWith('-')) : -1;
+  const own = idAt < 0 ? args : [...args.slice(0, idAt), '--', ...args.slice(idAt)];
+  const { operands, ...options } = getopt(own, 'o:n:p:r:t:', ['name', 'tail', 'timeout', 'output', 'runtime-endpoint']);
   const endpoint = options.values.get('runtime-endpoint') ?? options.values.get('r');
   const criSocket = endpoint?.replace('://', ':') ?? installedRuntime(host.disk).criSocket;
   if (osOf(host) === undefined) {
@@ -51,6 +54,13 @@ function* run(host: Host, ask: CallRuntime, verb: string, ids: readonly string[]
     }
     case 'logs':
       return yield* showLogs(host, ask, ids[0] ?? '', options);
+    case 'exec': {
+      const { id: containerId } = yield* findContainer(ask, ids[0] ?? '');
+      const { stdout, stderr, exitCode } = yield* ask('RuntimeService/ExecSync', { containerId, cmd: ids.slice(1), timeoutSeconds: 0 });
+      host.output.write(stdout);
+      host.output.error(stderr);
+      return exitCode === 0 ? 0 : 1;
+    }
     case 'stop':
       for (const id of ids) {
         const { id: containerId } = yield* findContainer(ask, id);
@@ -60,7 +70,7 @@ function* run(host: Host, ask: CallRuntime, verb: string, ids: readonly string[]
       return 0;
     default:
       host.output.error(
-        'crictl knows here: ps [-a] [-q] [--name NAME], pods, images, version, logs [-f] [--tail=N] CONTAINER, stop CONTAINER\n',
+        'crictl knows here: ps [-a] [-q] [--name NAME], pods, images, version, logs [-f] [--tail=N] ID, exec ID COMMAND, stop ID\n',
       );
       return 1;
   }

@@ -7,7 +7,7 @@ export const grep = applet('grep', function* (host, args) {
   const invert = flags.has('v');
   let pattern: RegExp;
   try {
-    let text = toExtended(source, flags).replaceAll('\n', '|');
+    let text = expandClasses(toExtended(source, flags)).replaceAll('\n', '|');
     if (flags.has('w')) text = `\\b(?:${text})\\b`;
     else if (flags.has('x')) text = `^(?:${text})$`;
     pattern = new RegExp(text, flags.has('i') ? 'i' : '');
@@ -78,3 +78,11 @@ function toExtended(source: string, flags: Options['flags']): string {
   if (flags.has('E') || flags.has('P')) return source;
   return basicToExtended(source);
 }
+
+const classes = new Map(
+  Object.entries({ alnum: 'A-Za-z0-9', alpha: 'A-Za-z', blank: ' \\t', digit: '0-9', lower: 'a-z', space: '\\s', upper: 'A-Z' }),
+);
+
+/** JavaScript has no `[:digit:]` and its like. */
+export const expandClasses = (source: string): string =>
+  source.replace(/\[:(\w+):\]/g, (whole, name: string) => classes.get(name) ?? whole);

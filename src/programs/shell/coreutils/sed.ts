@@ -2,14 +2,14 @@
 import { definedFields } from '../../../api/meta/defined-fields.ts';
 import { absolutePath } from '../files.ts';
 import { applet, getopt, inputs, linesOf } from './applet.ts';
-import { basicToExtended } from './grep.ts';
+import { basicToExtended, expandClasses } from './grep.ts';
 
 /** s, d, p, q with line numbers, $, and /patterns/ as addresses. */
 export const sed = applet('sed', function* (host, args) {
   const { flags, lists, operands } = getopt(args, 'e:');
   const [script = '', ...files] = lists.has('e') ? [(lists.get('e') ?? []).join('\n'), ...operands] : operands;
   const extended = flags.has('E') || flags.has('r');
-  const toRegExp = (source: string, more = ''): RegExp => new RegExp(extended ? source : basicToExtended(source), more);
+  const toRegExp = (source: string, more = ''): RegExp => new RegExp(expandClasses(extended ? source : basicToExtended(source)), more);
   const rules: { from?: string; to?: string; action: string }[] = [];
   for (const part of script
     .split(/;(?=(?:[^/]*\/[^/]*\/)*[^/]*$)|\n/)

@@ -3,7 +3,7 @@ import { bytesOf, decodeBase64, encodeBase64 } from '../../../api/meta/base64.ts
 import { ascending } from '../../../api/meta/order.ts';
 import type { Program } from '../../../kernel/host.ts';
 import { absolutePath, readFileText } from '../files.ts';
-import { unescape } from '../builtins.ts';
+import { unescape } from '../escapes.ts';
 import { runProgram } from '../launch.ts';
 import { Shell } from '../shell.ts';
 import { applet, getopt, inputs, linesOf, readAll, simple } from './applet.ts';
@@ -146,7 +146,7 @@ const tr = applet('tr', function* (host, args) {
   for (const c of text) {
     const at = from.indexOf(c);
     if (flags.has('d')) {
-      if (at < 0) out += c;
+      if (flags.has('c') ? at >= 0 : at < 0) out += c;
     } else if (at < 0) out += c;
     else {
       const mapped = to === '' ? c : (to[Math.min(at, to.length - 1)] as string);
