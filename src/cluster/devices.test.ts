@@ -55,7 +55,7 @@ it('gives each pod of a burst its own device, and the next pod the first one tha
   running(6);
   const results = sh(`kubectl get resourceclaims -o jsonpath='{.items[*].status.allocation.devices.results}'`).split(' ');
   expect(new Set(results).size).toBe(6);
-  expect(sh('kubectl describe pods')).toMatch(/3 cannot allocate all claims. still not schedulable/);
+  expect(sh('kubectl get events')).toMatch(/3 cannot allocate all claims. still not schedulable/);
   sh('kubectl delete $(kubectl get pods -o name --field-selector=status.phase=Running | head -1)');
   running(6);
   expect(sh('kubectl get resourceclaims --no-headers')).toMatch(/^(\w-c-\w{5} +allocated,reserved .*\n){6}$/);
@@ -123,9 +123,10 @@ it('keeps the device across a reboot, and unprepares it if the pod went while th
   world.machine('w1-k8s').powerOn();
   until('kubectl get pod a', /1\/1 +Running +1 /, 60);
   expect(sh('kubectl exec a -- env')).toContain('GPU_DEVICE_0=gpu-0');
+  expect(sh(`ssh w1-k8s 'crictl exec $(crictl ps -q --name main) sh -c env'`)).toContain('GPU_DEVICE_0=gpu-0');
   sh('ssh w1-k8s systemctl stop kubelet; kubectl delete pod a --force; ssh w1-k8s systemctl start kubelet');
   expect(preparedOnW1()).toBe(1);
-  pass(15);
+  pass(40);
   expect(preparedOnW1()).toBe(0);
 });
 
