@@ -195,3 +195,9 @@ it("runs a container's start script that installs tools it holds, and refuses ot
   const script = "apt-get update && apt-get install -y curl && apk add gettext && echo '$A ${B}' | A=1 B=2 envsubst '$B' && apk add gcc";
   expect(run(script, { privileged: false })).toEqual({ text: expect.stringMatching(/\$A 2\n[^]*gcc \(no such package\)/), code: 1 });
 });
+
+it('sysctl -w needs privileges', () => {
+  const script = 'sysctl -w vm.max_map_count=9 && sysctl -n vm.max_map_count';
+  expect(run(script).text).toBe('vm.max_map_count = 9\n9\n');
+  expect(run(script, { privileged: false }).text).toContain('Read-only file system');
+});

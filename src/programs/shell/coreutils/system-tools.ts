@@ -230,8 +230,15 @@ export const systemTools: readonly Program[] = [
   time,
   simple('sysctl', (host, args) => {
     let code = 0;
-    for (const name of getopt(args, '').operands) {
-      const value = host.disk.readText(`/proc/sys/${name.replaceAll('.', '/')}`)?.trim();
+    for (const operand of getopt(args, '').operands) {
+      const [name = '', wanted] = operand.split('=');
+      const path = `/proc/sys/${name.replaceAll('.', '/')}`;
+      if (wanted !== undefined && osOf(host) === undefined) {
+        host.output.error(`sysctl: error setting key '${name}': Read-only file system\n`);
+        return 1;
+      }
+      if (wanted !== undefined) host.disk.write(path, `${wanted}\n`);
+      const value = host.disk.readText(path)?.trim();
       if (value === undefined) {
         host.output.error(`sysctl: error: '${name}' is an unknown key\n`);
         code = 1;
