@@ -5,7 +5,7 @@ import { createCluster } from './create-cluster.ts';
 import { laptopOf } from './testing/laptop.ts';
 
 const { sh, ask, apply, until, pass, world } = laptopOf(createCluster('default', { seed: 3 }).world);
-const driver = readFileSync('docs/examples/dra-driver.yaml', 'utf8');
+const driver = readFileSync('src/ui/panels/editor/examples/devices.yaml', 'utf8');
 
 const resource = (kind: string, name: string, spec: string): string =>
   `---\n{apiVersion: resource.k8s.io/v1, kind: ${kind}, metadata: {name: ${name}}, spec: {${spec}}}\n`;
@@ -31,6 +31,8 @@ beforeAll(() => {
   sh('kubectl rollout status -n kube-system ds/gpu-driver');
 });
 afterEach(() => void sh('kubectl delete pods,resourceclaims,resourceclaimtemplates,quota --all --timeout=60s'));
+
+it("runs the editor's example", () => void until('kubectl logs trainer', /GPU_DEVICE_0=gpu-0/, 30));
 
 it('allocates a shared claim once, and frees it after its last pod', () => {
   const large = "device.capacity['gpu.example.com'].memory.compareTo(quantity('10Gi')) >= 0";
@@ -138,5 +140,5 @@ it('without the driver, slices go after 30 s and a pod stays Terminating until i
   until('kubectl get resourceslices', /No resources/, 20);
   expect(sh('kubectl get pods')).toContain('Terminating');
   apply(driver);
-  until('kubectl get pods', /No resources/, 30);
+  until('kubectl get pod a', /NotFound/, 30);
 });

@@ -4,6 +4,7 @@ import { useStore } from 'zustand';
 import { session } from '../../store/session-client.ts';
 import { terminalStore, type OpenEdit } from '../../store/terminal-store.ts';
 import autoscaling from './examples/autoscaling.yaml?raw';
+import devices from './examples/devices.yaml?raw';
 import gatewayApi from './examples/gateway-api.yaml?raw';
 import gatewayRoutes from './examples/gateway-routes.yaml?raw';
 import guestbook from './examples/guestbook.yaml?raw';
@@ -48,6 +49,7 @@ export const examples: Readonly<Record<string, string>> = {
   storage,
   'metrics-server': metricsServer,
   autoscaling,
+  devices,
   'gateway-api': gatewayApi,
   'gateway-routes': gatewayRoutes,
 };

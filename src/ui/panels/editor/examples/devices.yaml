@@ -1,4 +1,5 @@
-# The example DRA driver with two mock GPUs on each worker. See src/programs/dra-example-driver/README.md.
+# The example DRA driver with two mock GPUs on each worker.
+# Then try: kubectl get resourceslices,resourceclaims; kubectl logs trainer
 apiVersion: resource.k8s.io/v1
 kind: DeviceClass
 metadata: { name: gpu }
@@ -52,3 +53,27 @@ spec:
         - { name: registry, hostPath: { path: /var/lib/kubelet/plugins_registry } }
         - { name: plugins, hostPath: { path: /var/lib/kubelet/plugins } }
         - { name: cdi, hostPath: { path: /var/run/cdi } }
+---
+apiVersion: resource.k8s.io/v1
+kind: ResourceClaimTemplate
+metadata: { name: large-gpu }
+spec:
+  spec:
+    devices:
+      requests:
+        - name: gpu
+          exactly:
+            deviceClassName: gpu
+            selectors:
+              - cel: { expression: "device.capacity['gpu.example.com'].memory.isGreaterThan(quantity('40Gi'))" }
+---
+apiVersion: v1
+kind: Pod
+metadata: { name: trainer }
+spec:
+  resourceClaims: [{ name: gpu, resourceClaimTemplateName: large-gpu }]
+  containers:
+    - name: main
+      image: ubuntu:24.04
+      command: [bash, -c, "env | grep GPU; trap 'exit 0' TERM; sleep infinity & wait"]
+      resources: { claims: [{ name: gpu }] }
