@@ -21,6 +21,7 @@ import type { Storage } from '../storage/storage.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
 import { checkLogOptions } from './log-options.ts';
 import { rewriteLinks } from './proxied-links.ts';
+import { ignoring } from '../../../client/api-error.ts';
 
 const streamFlags: ReadonlyMap<string, string> = new Map([
   ['stdin', 'input'],
@@ -236,7 +237,9 @@ export class PodSubresources {
       );
     let upstream: HttpStream;
     try {
-      upstream = yield* client.open({ method, path, query }, { note: `${method} ${path}` });
+      const open = () => client.open({ method, path, query }, { note: `${method} ${path}` });
+      // A kept connection is reset if the node has rebooted since. Dial again.
+      upstream = (yield* ignoring((error) => error instanceof NetworkError && error.code === 'ECONNRESET', open())) ?? (yield* open());
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error;
       const verb = method.slice(0, 1) + method.slice(1).toLowerCase();
