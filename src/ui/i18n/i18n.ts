@@ -1,5 +1,5 @@
 // Korean and English are equals. Both are in the first chunk, so the first paint waits for no further request.
-import i18next, { type PostProcessorModule } from 'i18next';
+import i18next from 'i18next';
 import { initReactI18next } from 'react-i18next';
 import { actionTexts } from '../../actions/actions.ts';
 import { addFormats } from './particles.ts';
@@ -17,26 +17,25 @@ function textsOf(language: Language) {
 
 const runtimeTitles = { containerd: 'containerd', 'cri-o': 'CRI-O', docker: 'Docker' };
 
-/** Texts call the container runtime containerd. This puts in the run's own. In Korean all three names take the same particles. */
-const nameRuntime: PostProcessorModule = {
-  type: 'postProcessor',
-  name: 'runtime',
-  process(text, key) {
-    const runtime = runStore.getState().run?.runtime;
-    return runtime === undefined || String(key).startsWith('software.') ? text : text.replaceAll('containerd', runtimeTitles[runtime]);
+/** Parameters that every text can use. */
+const defaultVariables = {
+  get runtime() {
+    return runtimeTitles[runStore.getState().run?.runtime ?? 'containerd'];
   },
 };
 
 export async function startTexts(): Promise<void> {
-  i18next.use(initReactI18next).use(nameRuntime);
+  i18next.use(initReactI18next);
   await i18next.init({
     lng: settingsStore.getState().language,
     resources: { en: textsOf('en'), ko: textsOf('ko') },
     defaultNS: 'ui',
     fallbackLng: false,
-    postProcess: 'runtime',
+    // Naming the separators spares a guess at every lookup.
+    keySeparator: '.',
+    nsSeparator: ':',
     returnNull: false,
-    interpolation: { escapeValue: false },
+    interpolation: { escapeValue: false, defaultVariables },
     react: { useSuspense: false },
   });
   addFormats(i18next);

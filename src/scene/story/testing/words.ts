@@ -18,7 +18,7 @@ await page.init({
   defaultNS: 'story',
   fallbackLng: false,
   keySeparator: false,
-  interpolation: { escapeValue: false },
+  interpolation: { escapeValue: false, defaultVariables: { runtime: 'containerd' } },
 });
 addFormats(page);
 
