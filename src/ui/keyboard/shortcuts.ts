@@ -24,7 +24,7 @@ export function listenToKeys(): () => void {
       return;
     }
     if (event.ctrlKey || event.metaKey || event.altKey) return;
-    const onButton = event.target instanceof HTMLElement && event.target.closest('button, a, [role="slider"]') !== null;
+    const onButton = event.target instanceof HTMLElement && event.target.closest('button, a, summary, [role="slider"]') !== null;
     if (act(event.code, event.shiftKey, onButton)) event.preventDefault();
   };
   window.addEventListener('keydown', onKey);

@@ -1,4 +1,5 @@
 // The card of the current story: its command, its beats with the terms that they introduce, and the repair of its fault.
+import { Check } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { ShownStory } from '../../session/protocol.ts';
 import { Button } from '../design/Button.tsx';
@@ -27,11 +28,8 @@ export function StoryCard({ told }: { readonly told: ShownStory }) {
               aria-current={state === 'now' ? 'step' : undefined}
               ref={state === 'now' ? reveal : undefined}
             >
-              <i aria-hidden="true">{{ done: '✓', failed: '!', now: at + 1, later: at + 1 }[state]}</i>
-              <span>
-                {say({ key: `beat.${beat}`, params: {} })}
-                {state !== 'later' && <About beat={beat} />}
-              </span>
+              <i aria-hidden="true">{{ done: <Check size={14} strokeWidth={3} />, failed: '!', now: at + 1, later: at + 1 }[state]}</i>
+              <Beat beat={beat} state={state} />
             </li>
           );
         })}
@@ -55,12 +53,19 @@ export function StoryCard({ told }: { readonly told: ShownStory }) {
   );
 }
 
-/** A short explanation of this beat's terms for newcomers, e.g. pod or etcd. */
-function About({ beat }: { readonly beat: string }) {
+/** The current beat explains its terms to newcomers, e.g. pod or etcd. An earlier one does so on a press. */
+function Beat({ beat, state }: { readonly beat: string; readonly state: string }) {
   const say = useSay();
+  const title = say({ key: `beat.${beat}`, params: {} });
   const key = `about.${beat}`;
-  const text = say({ key, params: {} });
-  return text === key ? null : <em>{text}</em>;
+  const about = state === 'later' ? key : say({ key, params: {} });
+  if (about === key) return title;
+  return (
+    <details open={state === 'now'}>
+      <summary>{title}</summary>
+      <p>{about}</p>
+    </details>
+  );
 }
 
 function stateOf(beat: number, current: number): 'done' | 'now' | 'later' {

@@ -1,6 +1,6 @@
 // The subtitle at the foot of the picture: one sentence of the story, and the reader's way on and back.
 import { useEffect } from 'react';
-import { ChevronLeft, X } from 'lucide-react';
+import { ChevronLeft, ChevronRight, X } from 'lucide-react';
 import { LazyMotion, MotionConfig } from 'motion/react';
 import * as m from 'motion/react-m';
 import { useTranslation } from 'react-i18next';
@@ -116,7 +116,7 @@ function Step({ told }: { readonly told: ShownStory }) {
             </button>
             {/* Not `disabled`: that would take the keyboard's focus away at every step. */}
             <button type="button" className={css.next} aria-disabled={isSearching} onClick={nextStep} data-next>
-              {t('story.next')} <span aria-hidden="true">›</span>
+              {t('story.next')} <ChevronRight size={16} />
             </button>
           </>
         )}

@@ -1,4 +1,5 @@
 // Plays a script (what is done to a cluster, and when) and writes down the story of its last line, in both languages.
+import { activityOf } from '../activity.ts';
 import { readFileSync } from 'node:fs';
 import { LiveRun } from '../../../session/live-run.ts';
 import { openCluster } from '../../../session/open-cluster.ts';
@@ -108,7 +109,9 @@ function write(story: Story, startMs: number): string {
   for (const beat of story.beats) {
     const title = { key: `beat.${beat}`, params: {} };
     lines.push('', `## ${say('en', title)} / ${say('ko', title)}`);
-    for (const { atMs, sentence, lit, letters } of story.steps.filter((step) => step.beat === beat)) {
+    for (const step of story.steps.filter((each) => each.beat === beat)) {
+      const { atMs, sentence, letters } = step;
+      const lit = step.lit.map((thing) => [thing, activityOf(step, thing) ?? []].flat().join('='));
       lines.push(`${clock(atMs - startMs)}  ${say('en', sentence)}`, `          ${say('ko', sentence)}`);
       lines.push(`          * ${lit.join('  ')}`, ...letters.map((each) => `          > ${letterText(each)}`));
     }
