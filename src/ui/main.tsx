@@ -1,4 +1,4 @@
-// The page's first script: the simulation starts before anything is drawn, and the first paint shows the cluster as the build recorded it.
+// The page's first script: it starts the simulation and renders the page. The first paint shows the cluster as the build recorded it.
 import './design/base.css';
 import { startTransition } from 'react';
 import { createRoot } from 'react-dom/client';
@@ -14,8 +14,8 @@ import { keepOffline } from './store/offline.ts';
 import { viewStore } from './store/view-store.ts';
 import { startRun } from './store/boot.ts';
 import { isJoined, joinApiProxy } from './store/api-proxy.ts';
-import { showFirstScene } from './store/first-scene.ts';
-import { keepPlace, returnToPlace } from './store/place.ts';
+import { firstPaint, showFirstScene } from './store/first-scene.ts';
+import { keepPlace, readPlace, returnToPlace } from './store/place.ts';
 import { runStore } from './store/run-store.ts';
 import { connect, session, workerPort } from './store/session-client.ts';
 import { lessonStore } from './panels/lesson/lesson-state.ts';
@@ -24,14 +24,16 @@ const texts = startTexts();
 
 async function start(): Promise<void> {
   const opening = openingRun();
+  const isPlain = location.hash === '' && location.search === '';
+  // A first visit shows the recorded cluster, and a starting worker would only compete with that paint.
+  const isFirstVisit = isPlain && readPlace() === undefined && lessonStore.getState().progress.current === '';
   try {
-    connect(workerPort());
+    connect(isFirstVisit ? firstPaint.then(workerPort) : workerPort());
   } catch {
     runStore.setState({ phase: 'unsupported' });
     return;
   }
   const { run, options } = await opening;
-  const isPlain = location.hash === '' && location.search === '';
   await keepPlace();
   if (isPlain && ((await returnToLesson()) || (await returnToPlace()))) return;
   if (options.untilMs === undefined) void showFirstScene(run);

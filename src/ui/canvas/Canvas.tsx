@@ -1,7 +1,7 @@
 // The picture of the cluster: React Flow carries the machines, panning, zooming and choosing; wires lie under them, pods and letters above.
 import '@xyflow/react/dist/base.css';
-import { lazy, Suspense, useCallback, useEffect, useMemo, useRef, useState } from 'react';
-import { ReactFlow, ReactFlowProvider, ViewportPortal, useReactFlow, type Node, type NodeChange } from '@xyflow/react';
+import { lazy, Suspense, useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { ReactFlow, ReactFlowProvider, ViewportPortal, useStoreApi, type Node, type NodeChange, type Viewport } from '@xyflow/react';
 import { useTranslation } from 'react-i18next';
 import { scene, useScene } from '../store/scene-store.ts';
 import { useRun } from '../store/run-store.ts';
@@ -21,7 +21,7 @@ import { CutLayer } from './CutLayer.tsx';
 import { CanvasTools } from './CanvasTools.tsx';
 import { HoverCard } from './HoverCard.tsx';
 import { useWish } from './wish.ts';
-import { keepCamera } from './camera.ts';
+import { markFirstPicture } from '../store/first-scene.ts';
 import { embedOptions } from '../embed/options.ts';
 import { moveAmongThings } from '../keyboard/roving.ts';
 import { useSize } from '../design/use-size.ts';
@@ -52,14 +52,6 @@ interface CanvasProps {
   readonly scale?: number;
 }
 
-export function Canvas(props: CanvasProps) {
-  return (
-    <ReactFlowProvider>
-      <Picture {...props} />
-    </ReactFlowProvider>
-  );
-}
-
 /** The machines, their layout in the available space, and the zoom. */
 function useLayout(room: Size, scale: number) {
   const machines = useScene((scene) => scene.machines);
@@ -81,7 +73,7 @@ function useLayout(room: Size, scale: number) {
   return { layout: isHeld ? held.layout : layout, zoom, turnTo };
 }
 
-function Picture({ quiet = false, clear = nothingCovered, scale = 1 }: CanvasProps) {
+export function Canvas({ quiet = false, clear = nothingCovered, scale = 1 }: CanvasProps) {
   const { t } = useTranslation();
   const wrapper = useRef<HTMLDivElement>(null);
   const size = useSize(wrapper);
@@ -92,7 +84,6 @@ function Picture({ quiet = false, clear = nothingCovered, scale = 1 }: CanvasPro
     height: Math.max(160, size.height - top - Math.max(margin, clear.bottom)),
   };
   const { layout, zoom, turnTo } = useLayout(room, scale);
-  const flow = useReactFlow();
   const past = useRun((run) => run.past);
   const isTold = useStory((state) => state.told !== undefined);
   const isSlowed = useLesson(holdsTime);
@@ -117,16 +108,18 @@ function Picture({ quiet = false, clear = nothingCovered, scale = 1 }: CanvasPro
   );
 
   // As long as the reader has not chosen a view of their own, the whole cluster stays in view; else its middle.
-  const { width, height } = size;
-  useEffect(() => {
-    if (camera !== undefined) {
-      void flow.setViewport({ zoom: camera.zoom, x: width / 2 - camera.x * camera.zoom, y: height / 2 - camera.y * camera.zoom });
-      return;
-    }
-    const x = left + (room.width - layout.width * zoom) / 2;
-    const y = top + Math.min(24, Math.max(0, (room.height - layout.height * zoom) / 2));
-    void flow.setViewport({ zoom, x: Math.round(x), y: Math.round(y) });
-  }, [flow, layout, zoom, camera, left, top, width, height, room.width, room.height]);
+  const viewport: Viewport =
+    camera === undefined
+      ? {
+          zoom,
+          x: Math.round(left + (room.width - layout.width * zoom) / 2),
+          y: Math.round(top + Math.min(24, Math.max(0, (room.height - layout.height * zoom) / 2))),
+        }
+      : {
+          zoom: camera.zoom,
+          x: Math.round(size.width / 2 - camera.x * camera.zoom),
+          y: Math.round(size.height / 2 - camera.y * camera.zoom),
+        };
 
   const lasso = useRef(false);
   const onNodesChange = useCallback((changes: NodeChange<Node>[]) => {
@@ -143,7 +136,7 @@ function Picture({ quiet = false, clear = nothingCovered, scale = 1 }: CanvasPro
   /** A swipe on a phone brings the neighbour of the machine under the thumb. */
   const swipe = (fromX: number, fromY: number, toX: number): void => {
     if (!layout.isPhone || Math.abs(toX - fromX) < 56) return;
-    const y = flow.screenToFlowPosition({ x: fromX, y: fromY }).y;
+    const y = (fromY - (wrapper.current?.getBoundingClientRect().top ?? 0) - viewport.y) / viewport.zoom;
     const box = [...layout.boxes.values()].find((one) => one.isFocus === true && y >= one.y && y <= one.y + one.h);
     if (box === undefined) return;
     const row = neighbours([...scene.store.getState().machines.values()], box);
@@ -226,52 +219,60 @@ function Picture({ quiet = false, clear = nothingCovered, scale = 1 }: CanvasPro
         }}
         onPointerLeave={() => viewStore.setState({ hover: undefined })}
       >
-        <ReactFlow
-          nodes={nodes}
-          edges={noEdges}
-          nodeTypes={nodeTypes}
-          onNodesChange={onNodesChange}
-          nodesFocusable={false}
-          edgesFocusable={false}
-          nodesDraggable={false}
-          nodesConnectable={false}
-          elementsSelectable={!quiet}
-          selectNodesOnDrag={false}
-          disableKeyboardA11y
-          selectionKeyCode={quiet ? null : 'Shift'}
-          multiSelectionKeyCode={null}
-          deleteKeyCode={null}
-          panActivationKeyCode={null}
-          onSelectionStart={() => {
-            lasso.current = true;
-          }}
-          onSelectionEnd={() => {
-            lasso.current = false;
-          }}
-          onMoveEnd={(event, { x, y, zoom: near }) => {
-            if (event !== null) keepCamera(x, y, near);
-          }}
-          minZoom={0.12}
-          maxZoom={layout.cells.length > 0 ? 20 : 3}
-          zoomOnScroll={embedOptions === undefined}
-          preventScrolling={embedOptions === undefined}
-          panOnDrag={!quiet && !layout.isPhone}
-          zoomOnPinch={!quiet && !layout.isPhone}
-          zoomOnDoubleClick={false}
-          attributionPosition="bottom-left"
-          proOptions={{ hideAttribution: quiet || layout.isPhone }}
-        >
-          <ViewportPortal>
-            {!isAttached && <WireLayer />}
-            <DotLayer />
-            {layout.cells.length > 0 && <NodeCells />}
-            <PodTiles />
-            {layout.isPhone && <PhonePager turnTo={turnTo} />}
-            <LetterLayer />
-          </ViewportPortal>
-        </ReactFlow>
-        <PodLayer />
-        {!quiet && <CutLayer />}
+        {/* Without initial nodes, React Flow mounts the machines in a second render that cannot be sliced. */}
+        <ReactFlowProvider initialNodes={nodes}>
+          <Camera {...viewport} />
+          <ReactFlow
+            defaultViewport={viewport}
+            nodes={nodes}
+            edges={noEdges}
+            nodeTypes={nodeTypes}
+            onNodesChange={onNodesChange}
+            nodesFocusable={false}
+            edgesFocusable={false}
+            nodesDraggable={false}
+            nodesConnectable={false}
+            elementsSelectable={!quiet}
+            selectNodesOnDrag={false}
+            disableKeyboardA11y
+            selectionKeyCode={quiet ? null : 'Shift'}
+            multiSelectionKeyCode={null}
+            deleteKeyCode={null}
+            panActivationKeyCode={null}
+            onSelectionStart={() => {
+              lasso.current = true;
+            }}
+            onSelectionEnd={() => {
+              lasso.current = false;
+            }}
+            onMoveEnd={(event, { x, y, zoom: near }) => {
+              // Rounded, so that a shared link is short.
+              const middle = { x: Math.round((size.width / 2 - x) / near), y: Math.round((size.height / 2 - y) / near) };
+              if (event !== null) viewStore.setState({ camera: { ...middle, zoom: Number(near.toPrecision(3)) } });
+            }}
+            minZoom={0.12}
+            maxZoom={layout.cells.length > 0 ? 20 : 3}
+            zoomOnScroll={embedOptions === undefined}
+            preventScrolling={embedOptions === undefined}
+            panOnDrag={!quiet && !layout.isPhone}
+            zoomOnPinch={!quiet && !layout.isPhone}
+            zoomOnDoubleClick={false}
+            attributionPosition="bottom-left"
+            proOptions={{ hideAttribution: quiet || layout.isPhone }}
+          >
+            <ViewportPortal>
+              {!isAttached && <WireLayer />}
+              <DotLayer />
+              <PodLayer />
+              {layout.cells.length > 0 && <NodeCells />}
+              <PodTiles />
+              {layout.isPhone && <PhonePager turnTo={turnTo} />}
+              <LetterLayer />
+              {nodes.length > 0 && <FirstPicture />}
+            </ViewportPortal>
+          </ReactFlow>
+          {!quiet && <CutLayer />}
+        </ReactFlowProvider>
         {!quiet && !layout.isPhone && <CanvasTools />}
         <HoverCard />
       </div>
@@ -286,6 +287,22 @@ function Picture({ quiet = false, clear = nothingCovered, scale = 1 }: CanvasPro
 }
 
 const noEdges: never[] = [];
+
+/** Moves the view before the next paint, also when React Flow's panning is not set up yet. */
+function Camera({ x, y, zoom }: Viewport) {
+  const flow = useStoreApi();
+  useLayoutEffect(() => {
+    void flow.getState().panZoom?.setViewport({ x, y, zoom });
+    flow.setState({ transform: [x, y, zoom] });
+  }, [flow, x, y, zoom]);
+  return null;
+}
+
+/** Mounts last, with the wires and pods. */
+function FirstPicture() {
+  useEffect(markFirstPicture, []);
+  return null;
+}
 
 /** A card is its machine wherever nothing else is drawn on it. */
 function thingOf(target: EventTarget): string | undefined {

@@ -6,7 +6,8 @@ import { X } from 'lucide-react';
 import { IconButton } from '../design/Button.tsx';
 import { partition } from '../store/actions.ts';
 import { useView, viewStore } from '../store/view-store.ts';
-import { cutOff, type Point } from './cut-line.ts';
+import { cutOff } from './cut-line.ts';
+import type { Point } from './routes.ts';
 import { useGraphLayout } from './layout-context.ts';
 import css from './canvas.module.css';
 

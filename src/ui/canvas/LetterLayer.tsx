@@ -8,8 +8,7 @@ import { storyStore, useStory } from '../store/story-store.ts';
 import type { Layout, Rect } from './layout.ts';
 import { useGraphLayout } from './layout-context.ts';
 import { cutSide, partsTheCluster } from './looks.ts';
-import { gridFor, slotRect } from './pod-grid.ts';
-import { podArea, slotsOf } from './PodTiles.tsx';
+import { gridFor, podArea, slotRect, slotsOf } from './pod-grid.ts';
 import { along, cutLines, letterWay, portOf, type Point } from './routes.ts';
 import css from './canvas.module.css';
 
@@ -98,11 +97,11 @@ const podRect =
   (layout: Layout) =>
   (name: string): Rect | undefined => {
     const state = scene.store.getState();
-    const pod = [...state.pods.values()].find((one) => podThing(`${one.namespace}/${one.name}`) === podThing(name));
+    const pod = state.podsByThing.get(podThing(name));
     const area = pod === undefined ? undefined : podArea(layout, state, pod.node);
     if (pod === undefined || area === undefined) return undefined;
-    const cell = slotRect(gridFor(area, slotsOf(state, pod.node)), state.podSlots.get(pod.id) ?? 0);
-    return { ...cell, x: area.x + cell.x, y: area.y + cell.y };
+    const slot = state.podsByNode.get(pod.node)?.find(({ id }) => id === pod.id)?.slot ?? 0;
+    return slotRect(gridFor(area, slotsOf(state, pod.node)), slot, area);
   };
 
 /** How far a letter comes that does not arrive: to the line of the cut, else somewhat more than half of the way. */

@@ -1,14 +1,15 @@
 // One machine of the cluster: a white card with its name, its state in a word, and what runs there. Off is hollow and dashed, never
 // removed.
-import { memo, useEffect, useState } from 'react';
+import { memo, useState } from 'react';
 import type { Node, NodeProps } from '@xyflow/react';
+import { Boxes } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import type { NodeRecord } from '../../scene/records.ts';
+import { useShallow } from 'zustand/shallow';
+import { bytes } from '../i18n/format.ts';
 import { useScene } from '../store/scene-store.ts';
-import { usePacedScene } from '../store/paced.ts';
 import { useStory } from '../store/story-store.ts';
 import { useView } from '../store/view-store.ts';
-import { agentRows, agents, hasAgents, isNodeRole, partRect, parts } from './layout.ts';
+import { agentRows, agents, hasAgents, isNodeRole, partRect, parts, type MachineBox } from './layout.ts';
 import { useGraphLayout } from './layout-context.ts';
 import { isAboutEtcd, useMachineLight } from './light.ts';
 import { isSystem, nodeState, sideOf } from './looks.ts';
@@ -25,9 +26,14 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
   const { t: word } = useTranslation('picture');
   const layout = useGraphLayout();
   const machine = useScene((scene) => scene.machines.get(name));
-  const node = usePacedScene(`node/${name}`, (scene) => scene.nodes.get(name));
-  const podCount = usePacedScene(`pods/${name}`, (scene) => scene.podsByNode.get(name)?.length ?? 0);
-  const systemPods = usePacedScene(`system/${name}`, (scene) => scene.podsByNode.get(name)?.filter(isSystem).length ?? 0);
+  // Not the whole record, which changes with every pod.
+  const node = useScene(
+    useShallow((scene) => {
+      const record = scene.nodes.get(name);
+      return record && { ready: record.ready, unschedulable: record.unschedulable };
+    }),
+  );
+  const hasPods = useScene((scene) => (scene.podsByNode.get(name)?.length ?? 0) > 0);
   const side = useScene((scene) => sideOf(scene.faults.values(), name));
   const isCutOff = side === 'small';
   const isChosen = useView((view) => view.chosenMachines.includes(name) || view.selected === `machine:${name}`);
@@ -37,10 +43,6 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
   // The providers' clusters have no Calico.
   const isCloud = useScene((scene) => scene.machines.has('cloud-api'));
   const [isOpened, setOpened] = useState(false);
-  useEffect(() => {
-    // For the budget: how soon something of the cluster is drawn.
-    if (performance.getEntriesByName('first-node').length === 0) performance.mark('first-node');
-  }, []);
   const box = layout.boxes.get(name);
   if (machine === undefined || box === undefined) return null;
   if (!isNodeRole(machine.role)) return <OutsideCard machine={machine} box={box} light={light} />;
@@ -68,10 +70,6 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
   };
   // The names of a cloud's nodes differ only at their end.
   const shortName = box.w < 100 && name.length > 20 ? shortMachine(name).slice(-3) : shortMachine(name);
-  const podsText =
-    systemPods > 2 && box.w > 220
-      ? word('ownAndSystem', { own: podCount - systemPods, system: systemPods })
-      : word('pods', { count: podCount });
   const onControlPlane = machine.role !== 'worker';
   const hasEtcd = machine.role === 'etcd' || !layout.etcd.isExternal;
   const { members } = layout.etcd;
@@ -88,7 +86,7 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
       data-side={side}
       data-light={light}
       data-chosen={isChosen}
-      data-pods={podCount > 0}
+      data-pods={hasPods}
       style={{ width: box.w, height: box.h }}
     >
       <button
@@ -104,7 +102,7 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
           <small>{face === 'wide' ? word('controlPlane') : t(`role.${machine.role}`)}</small>
         )}
         {shown.addresses && face !== 'small' && <small>{machine.address}</small>}
-        {face === 'small' && box.w >= 100 && isQuiet && podCount > 6 && <small>{podsText}</small>}
+        {face === 'small' && box.w >= 100 && isQuiet && <PodCount name={name} width={box.w} />}
         {isQuiet ? (
           <i className={css.lamp} data-state={machine.on && isCutOff ? 'cut' : trouble} />
         ) : (
@@ -157,19 +155,44 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
           {word(isNarrow ? 'lookInsideShort' : 'lookInside')}
         </button>
       )}
-      {face === 'node' && box.h > 140 && podCount === 0 && light === undefined && <span className={css.empty}>{word('noPods')}</span>}
-      {face === 'node' && box.h > 220 && (podCount > 6 || shown.capacity) && (
+      {face === 'node' && !hasPods && light === undefined && health === 'ready' && <FreeRoom box={box} />}
+      {face === 'node' && box.h > 220 && (
         <span className={css.foot}>
-          {shown.capacity && node !== undefined && <span>{word('capacity', requestedOf(node))}</span>}
-          {podCount > 6 && <span>{podsText}</span>}
+          {shown.capacity && <Requested name={name} />}
+          <PodCount name={name} width={box.w} />
         </span>
       )}
     </div>
   );
 });
 
-/** How much of a node is requested, in percent. */
-function requestedOf({ requested, capacity }: NodeRecord): { readonly cpu: number; readonly memory: number } {
-  const part = (value: number, whole: number) => (whole === 0 ? 0 : Math.round((100 * value) / whole));
-  return { cpu: part(requested.cpuMilli, capacity.cpuMilli), memory: part(requested.memoryBytes, capacity.memoryBytes) };
+/** Counts the pods once there are too many to see at a glance. */
+function PodCount({ name, width }: { readonly name: string; readonly width: number }) {
+  const { t } = useTranslation('picture');
+  const count = useScene((scene) => scene.podsByNode.get(name)?.length ?? 0);
+  const system = useScene((scene) => (width > 220 ? (scene.podsByNode.get(name)?.filter(isSystem).length ?? 0) : 0));
+  return count > 6 && <small>{system > 2 ? t('ownAndSystem', { own: count - system, system }) : t('pods', { count })}</small>;
+}
+
+function Requested({ name }: { readonly name: string }) {
+  const { t } = useTranslation('picture');
+  const node = useScene((scene) => scene.nodes.get(name));
+  if (node === undefined) return null;
+  const percent = (of: 'cpuMilli' | 'memoryBytes') => Math.round((100 * node.requested[of]) / (node.capacity[of] || 1));
+  return <span>{t('capacity', { cpu: percent('cpuMilli'), memory: percent('memoryBytes') })}</span>;
+}
+
+/** A worker without pods shows where they will stand, and what it has left for them. */
+function FreeRoom({ box: { name, x, y, podArea } }: { readonly box: MachineBox }) {
+  const { t } = useTranslation('picture');
+  const node = useScene((scene) => scene.nodes.get(name));
+  if (node === undefined || podArea === undefined || podArea.h < 48 || node.taints.length > 0) return null;
+  const free = (of: 'cpuMilli' | 'memoryBytes') => node.capacity[of] - node.requested[of];
+  return (
+    <div className={css.empty} style={{ left: podArea.x - x - 1, top: podArea.y - y, width: podArea.w, height: podArea.h - 4 }}>
+      {podArea.h > 110 && <Boxes size={34} strokeWidth={1.3} />}
+      <b>{t('room')}</b>
+      {t('free', { cpu: free('cpuMilli') / 1000, memory: bytes(free('memoryBytes')) })}
+    </div>
+  );
 }

@@ -3,14 +3,14 @@ import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { scene, useScene } from '../store/scene-store.ts';
 import { useStory } from '../store/story-store.ts';
-import { openMenu, select, useView } from '../store/view-store.ts';
+import { useView } from '../store/view-store.ts';
 import type { MachineBox } from './layout.ts';
 import { useGraphLayout } from './layout-context.ts';
 import { litMachines } from './light.ts';
 import { nodeState, type NodeState } from './looks.ts';
 import { cellGrid, detailedHeight } from './paint-cells.ts';
-import { slotAt } from './pod-grid.ts';
-import { slotsOf } from './PodTiles.tsx';
+import { slotAt, slotsOf } from './pod-grid.ts';
+import { podHandlers } from './PodTiles.tsx';
 import css from './pods.module.css';
 
 export const NodeCells = memo(function NodeCells() {
@@ -52,15 +52,6 @@ const Cell = memo(function Cell({
   readonly state: string;
   readonly isMarked: boolean;
 }) {
-  // Events that miss a pod go on to the canvas, which handles them for the machine.
-  const onPod = (event: React.MouseEvent): void => {
-    const pod = podAt(event, box.name);
-    if (pod === undefined) return;
-    event.preventDefault();
-    event.stopPropagation();
-    if (event.type === 'click') select(pod);
-    else openMenu(pod, event.clientX, event.clientY);
-  };
   return (
     <button
       type="button"
@@ -70,18 +61,17 @@ const Cell = memo(function Cell({
       data-thing={`machine:${box.name}`}
       data-chosen={isMarked}
       aria-label={`${box.name}: ${state}`}
-      onClick={onPod}
-      onContextMenu={onPod}
+      {...podHandlers((event) => podAt(event, box.name))}
     />
   );
 });
 
-/** The id of the pod under the pointer, if the cell is large enough to show pods. */
-function podAt({ currentTarget, clientX, clientY }: React.MouseEvent, node: string): string | undefined {
+/** The pod under the pointer, if the cell is large enough to show pods. */
+function podAt({ currentTarget, clientX, clientY }: React.MouseEvent, node: string) {
   const { x, y, width, height } = currentTarget.getBoundingClientRect();
   if (height < detailedHeight) return undefined;
   const state = scene.store.getState();
   const { area, grid } = cellGrid({ x, y, w: width, h: height }, slotsOf(state, node));
   const slot = slotAt(grid, clientX - area.x, clientY - area.y);
-  return state.podsByNode.get(node)?.find((pod) => state.podSlots.get(pod.id) === slot)?.id;
+  return state.podsByNode.get(node)?.find((pod) => pod.slot === slot);
 }

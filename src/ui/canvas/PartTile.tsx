@@ -2,13 +2,15 @@
 // hollow and dashed, standby dashed, active filled, a leader says so.
 import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
+import { activityOf } from '../../scene/story/activity.ts';
 import { partThing } from '../../scene/story/story.ts';
 import type { RaftRecord } from '../../scene/records.ts';
 import { Pictogram } from '../design/pictograms.tsx';
 import { useScene, type SceneState } from '../store/scene-store.ts';
-import { useLight } from '../store/story-store.ts';
+import { useLight, useStory } from '../store/story-store.ts';
 import { useView } from '../store/view-store.ts';
 import type { agents, Face, Part, Rect } from './layout.ts';
+import { useIsOnWay } from './light.ts';
 import { chipProcess, processLook, sideOf } from './looks.ts';
 import { isAttached } from '../attach/mode.ts';
 import css from './machine.module.css';
@@ -18,7 +20,8 @@ function usePart(machine: string, program: string, on: boolean) {
   const id = `process:${machine}/${process?.name ?? program}`;
   const isChosen = useView((view) => view.selected === id);
   const light = useLight(partThing(machine, program));
-  return { process, id, isChosen, light, look: processLook(process, on) };
+  const isOnWay = useIsOnWay(machine, program);
+  return { process, id, isChosen, light: isOnWay ? 'lit' : light, look: processLook(process, on) };
 }
 
 /** Whether the machine is cut off and its etcd member knows no leader. */
@@ -46,12 +49,17 @@ export const PartTile = memo(function PartTile({ machine, part, rect, face, on, 
   const isStranded = useScene((scene) => part !== 'etcd' && (ownLook === 'leads' || ownLook === 'ready') && lacksMajority(scene, machine));
   const look = isStranded ? 'starting' : ownLook;
   const raft = on && process?.state === 'running' ? (process.raft ?? undefined) : undefined;
+  const isWell = look === 'ready' || look === 'leads';
+  const activity = useStory(({ told }) => {
+    const step = told?.isAtEnd === false ? told.story.steps.at(-1) : undefined;
+    return step && isWell ? activityOf(step, partThing(machine, part)) : undefined;
+  });
   const stateWord = (): string => {
     if (raft !== undefined && !isAlone) return raftWord(raft);
+    if (activity !== undefined) return word(`doing.${activity}`);
     if (isStranded) return word('state.cannotWrite');
     if (look === 'exited') return word('state.exited', { code: process?.exitCode ?? 0 });
     // A program's only instance has no followers, so its tile shows its purpose instead of its role.
-    const isWell = look === 'ready' || look === 'leads';
     if (isWell && isAlone && face === 'wide') return word(`job.${part}`);
     if (isWell && isAlone) return word('state.ready');
     if (part === 'kube-apiserver' && look === 'ready') return word('state.serving');
@@ -80,7 +88,7 @@ export const PartTile = memo(function PartTile({ machine, part, rect, face, on, 
     >
       {(shape === 'tall' || rect.w > (shape === 'plain' ? 160 : 120)) && <Pictogram of={part} size={shape === 'tall' ? 30 : 20} />}
       <b>{name}</b>
-      {rect.h >= 31 && <span>{stateWord()}</span>}
+      {rect.h >= 31 && <span data-activity={activity}>{stateWord()}</span>}
       {part === 'etcd' && isGrown && raft !== undefined && !isAlone && rect.h > 68 && <Log raft={raft} width={rect.w} />}
     </button>
   );
@@ -114,10 +122,7 @@ export const AgentDot = memo(function AgentDot({ machine, agent, on }: AgentProp
   // This cluster has another pod network, or none. A real cluster may have any agents.
   if ((agent === 'calico-node' || isAttached) && process === undefined) return null;
   const name = t(`process.${agent}`);
-  const label = t('process.label', { name, machine, state: stateOf(look) });
-  function stateOf(seen: typeof look): string {
-    return seen === 'exited' ? t('state.exited', { code: '' }) : t(`state.${seen}`);
-  }
+  const label = t('process.label', { name, machine, state: t(`state.${look}`, { code: '' }) });
   return (
     <button
       type="button"

@@ -6,7 +6,7 @@ import { useScene } from '../store/scene-store.ts';
 import { useView } from '../store/view-store.ts';
 import { useGraphLayout } from './layout-context.ts';
 import { cutSide, partsTheCluster } from './looks.ts';
-import { along, cutLines, letterWay, portOf, wiresOf, type Point } from './routes.ts';
+import { along, cutLines, packetLegs, toPath, wiresOf } from './routes.ts';
 import { selects } from '../../scene/impact.ts';
 import css from './canvas.module.css';
 
@@ -45,7 +45,10 @@ export const WireLayer = memo(function WireLayer() {
     () => [...faults.values()].filter(partsTheCluster).flatMap((fault) => cutLines(layout, cutSide(fault))),
     [faults, layout],
   );
-  const ports = way.flatMap((place) => portOf(layout, `part:${place.machine}/${place.process.split('/')[0] ?? ''}`, () => undefined) ?? []);
+  const legs = packetLegs(
+    layout,
+    way.map(({ machine }) => machine),
+  );
   return (
     <svg width={layout.width} height={layout.height} className={css.wires} aria-label={t('canvas.network')} role="img">
       {lines.map(({ from, to, path, points }) => {
@@ -68,9 +71,9 @@ export const WireLayer = memo(function WireLayer() {
           </g>
         );
       })}
-      {ports.map((port, at) => {
-        const before = ports[at - 1];
-        return before === undefined ? null : <path key={at} d={toPath(letterWay(layout, before, port))} className={css.way} />;
+      {legs.map(({ path, points }, at) => {
+        const back = along(points, 1).y > layout.gap.y + 18 ? -9 : 9;
+        return <path key={at} d={`${path}m-6 ${back}l6 ${-back}l6 ${back}`} className={css.way} />;
       })}
       {selected?.startsWith('object:/services/') === true && <ServiceWays id={selected} />}
       {cuts.map(([a, b]) => (
@@ -99,5 +102,3 @@ function ServiceWays({ id }: { readonly id: string }) {
     </g>
   );
 }
-
-const toPath = (points: readonly Point[]) => points.map(({ x, y }, at) => `${at === 0 ? 'M' : 'L'}${x} ${y}`).join('');

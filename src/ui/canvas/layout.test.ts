@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { MachineRecord } from '../../scene/records.ts';
 import { designed, fittingZoom, layoutMachines, partRect, parts, type Layout, type Rect } from './layout.ts';
 import { gridFor, shortPodName, slotAt, slotRect } from './pod-grid.ts';
-import { cutLines, letterWay, portOf, wiresOf } from './routes.ts';
+import { along, cutLines, letterWay, packetLegs, portOf, wiresOf } from './routes.ts';
 
 const one = (name: string, role: MachineRecord['role'], slot: number): MachineRecord => ({
   table: 'machine',
@@ -124,6 +124,16 @@ describe('lines', () => {
     const way = letterWay(ha, port(ha, 'part:m1/etcd'), port(ha, 'part:m3/etcd'));
     for (const { x, y } of way)
       for (const box of ha.boxes.values()) expect(apart({ x, y, w: 0, h: 0 }, box), `${x} ${y} in ${box.name}`).toBe(true);
+  });
+  test('a packet goes from the edge of one machine to the edge of the next', () => {
+    const [w1, m3] = [ha.boxes.get('w1'), ha.boxes.get('m3')] as [Rect, Rect];
+    const legs = packetLegs(ha, ['w1', 'w1', 'm3', 'm3']);
+    expect(legs.map(({ points }) => [points[0]?.y, points.at(-1)?.y])).toEqual([[w1.y, m3.y + m3.h]]);
+  });
+  test('on a phone no wire passes under the pill', () => {
+    const layout = layoutMachines(machines(3, 3), { width: 366, height: 384 }, everybody);
+    const spots = wiresOf(layout).flatMap(({ points }) => Array.from({ length: 50 }, (_, at) => along(points, at / 50)));
+    expect(spots.filter((spot) => !apart({ ...spot, w: 0, h: 0 }, layout.boxes.get('traffic') as Rect))).toEqual([]);
   });
   test('a cut runs between its two sides', () => {
     const [first, ...others] = cutLines(ha, ['m3', 'w3']);

@@ -258,11 +258,13 @@ export function agentRows(width: number): number {
   return width >= 270 ? 1 : 2;
 }
 
-/** The most wanted machine of a row and its neighbours: three machines, or all of four workers. */
+/** The most wanted machine of a row and its neighbours: three machines, all of four workers, or one of a provider's masters. */
 function windowOf(row: readonly MachineRecord[], focus: readonly string[]) {
   const at = focus.map((name) => row.findIndex((machine) => machine.name === name)).find((found) => found >= 0) ?? 0;
-  const size = row.length === 4 && row[0]?.role === 'worker' ? 4 : 3;
-  const first = Math.max(0, Math.min(at - 1, row.length - size));
+  const workers = row.length === 4 ? 4 : 3;
+  const masters = row[0]?.provider === undefined ? 3 : 1;
+  const size = row[0]?.role === 'worker' ? workers : masters;
+  const first = Math.max(0, Math.min(size > 1 ? at - 1 : at, row.length - size));
   return { focused: row[at], shown: row.slice(first, first + size), hasMore: row.length > size };
 }
 
@@ -275,8 +277,9 @@ function layoutPhone(groups: MachineGroups, room: Size, focus: readonly string[]
   const workers = windowOf(groups.workers, focus);
   const isAlone = workers.shown.length === 0;
   const hasColumns = masters.shown.length > 1;
-  const upper = Math.round(hasColumns ? Math.min(230, Math.max(170, height * 0.5)) : Math.min(156, height * 0.37));
-  const gap: Rect = { x: 0, y: upper, w: width, h: 38 };
+  const maxAlone = masters.focused?.provider === undefined ? 156 : 100;
+  const upper = Math.round(hasColumns ? Math.min(230, Math.max(170, height * 0.5)) : Math.min(maxAlone, height * 0.37));
+  const gap: Rect = { x: 0, y: upper, w: width, h: 46 };
   const boxes = new Map<string, MachineBox>();
   const put = (machine: MachineRecord, box: Omit<MachineBox, 'name' | 'role' | 'lane'>): void => {
     const isFocus = machine === masters.focused || machine === workers.focused;
@@ -299,10 +302,10 @@ function layoutPhone(groups: MachineGroups, room: Size, focus: readonly string[]
   const outside = [...groups.left, ...groups.balancer, ...groups.right];
   const [guest = groups.right[0]] = focus.flatMap((wanted) => outside.filter(({ name }) => name === wanted));
   if (guest !== undefined && !isAlone)
-    put(guest, { x: width - pillWidth, y: upper + 4, w: pillWidth, h: 30, face: 'pill', podArea: undefined, row: -1 });
+    put(guest, { x: width - pillWidth, y: upper + 9, w: pillWidth, h: 28, face: 'pill', podArea: undefined, row: -1 });
   const from = [masters, workers].filter((row) => row.hasMore).length * pagerWidth;
   const to = guest === undefined ? width : width - pillWidth - space;
-  const pending = isAlone ? undefined : { x: from, y: upper + 3, w: to - from, h: 32 };
+  const pending = isAlone ? undefined : { x: from, y: upper + 9, w: to - from, h: 28 };
   return { boxes, width, height, gap, pending, trunks: [width / 2], isPhone: true };
 }
 

@@ -1,16 +1,14 @@
 // Highlights the things that a story's step mentions and dims the rest.
-import { podThing, type Letter, type Thing } from '../../scene/story/story.ts';
+import type { Letter, Thing } from '../../scene/story/story.ts';
 import { useScene, type SceneState } from '../store/scene-store.ts';
 import { useStory, type StoryState } from '../store/story-store.ts';
+import { useView } from '../store/view-store.ts';
 
 const machineOfThing = (thing: Thing): string => /^(?:machine|part):([^/]+)/.exec(thing)?.[1] ?? '';
 
 /** The machines that hold something lit. */
-export function litMachines(lit: ReadonlySet<Thing>, scene: Pick<SceneState, 'pods'>): ReadonlySet<string> {
-  const machines = new Set([...lit].map(machineOfThing));
-  if ([...lit].some((thing) => thing.startsWith('pod:')))
-    for (const pod of scene.pods.values()) if (lit.has(podThing(`${pod.namespace}/${pod.name}`))) machines.add(pod.node);
-  return machines;
+export function litMachines(lit: ReadonlySet<Thing>, scene: SceneState): ReadonlySet<string> {
+  return new Set([...lit].map((thing) => scene.podsByThing.get(thing)?.node ?? machineOfThing(thing)));
 }
 
 /** `dim`: a story is told and speaks of nothing on this machine. */
@@ -20,6 +18,11 @@ export function useMachineLight(machine: string): 'lit' | 'holds' | 'dim' | unde
   if (lit === undefined) return undefined;
   if (lit.has(`machine:${machine}`)) return 'lit';
   return holds ? 'holds' : 'dim';
+}
+
+/** Whether the packet that the inspector follows passes this program or pod. A static pod is named after its program and machine. */
+export function useIsOnWay(machine: string, name: string): boolean {
+  return useView(({ way }) => way.some((place) => place.machine === machine && [name, `${name}-${machine}`].includes(place.process)));
 }
 
 const isMember = (thing: Thing) => thing.startsWith('part:') && thing.endsWith('/etcd');

@@ -33,7 +33,7 @@ export function processLook(process: ProcessRecord | undefined, on: boolean): Pr
 export const cloudBalancer = 'cloud-lb';
 
 export type NodeState = 'off' | 'ready' | 'notReady' | 'noNode';
-export function nodeState(machine: MachineRecord, node: NodeRecord | undefined): NodeState {
+export function nodeState(machine: MachineRecord, node: Pick<NodeRecord, 'ready'> | undefined): NodeState {
   if (!machine.on) return 'off';
   if (node === undefined) return 'noNode';
   // kubectl, too, prints NotReady for a node whose state is unknown.

@@ -1,13 +1,10 @@
 // Paints the workers of a large cluster as cells. From afar a cell shows its state and a bar of its pods; from near, its name and each pod.
-import { memoizeByIdentity } from '../../api/meta/memoize.ts';
-import type { PodRecord } from '../../scene/records.ts';
 import { shortMachine } from '../../scene/story/names.ts';
 import type { SceneState } from '../store/scene-store.ts';
 import type { MachineBox, Rect } from './layout.ts';
-import { nodeState, podLook, sideOf, type NodeState } from './looks.ts';
-import type { Colours } from './paint-pods.ts';
-import { slotRect, type PodGrid } from './pod-grid.ts';
-import { slotsOf } from './PodTiles.tsx';
+import { nodeState, sideOf, type NodeState } from './looks.ts';
+import type { Palette } from './paint-pods.ts';
+import { slotRect, slotsOf, type PodGrid } from './pod-grid.ts';
 
 /** From this height on the screen, in px, a cell has room for its name. */
 export const detailedHeight = 40;
@@ -27,40 +24,28 @@ export function cellGrid({ x, y, w, h }: Rect, slots: number): { readonly area: 
   }
 }
 
-/** The pods of one node, counted by their look. */
-const barOf = memoizeByIdentity((pods: readonly PodRecord[]) => {
-  const parts: { readonly colour: string; readonly isFilled: boolean; count: number }[] = [];
-  for (const pod of pods) {
-    const { colour, isFilled } = podLook(pod);
-    const part = parts.find((each) => each.colour === colour && each.isFilled === isFilled);
-    if (part === undefined) parts.push({ colour, isFilled, count: 1 });
-    else part.count++;
-  }
-  return parts;
-});
-
 export interface CellView {
   readonly scene: SceneState;
-  /** Offset and zoom, from the picture to the screen. */
+  /** Offset and zoom, from the picture to the canvas. */
   readonly transform: readonly [number, number, number];
   readonly width: number;
   readonly height: number;
-  readonly selected: string | undefined;
-  readonly colours: Colours;
+  readonly palette: Palette;
 }
 
 /** Paints the visible cells, in px of the screen. */
 export function paintCells(paint: CanvasRenderingContext2D, cells: readonly MachineBox[], view: CellView): void {
-  const { scene, colours } = view;
+  const { scene } = view;
+  const { token, lookOf, barOf } = view.palette;
   const [left, top, zoom] = view.transform;
   const fullBar = cells.reduce((most, { name }) => Math.max(most, scene.podsByNode.get(name)?.length ?? 0), 8);
   let present = '';
   const fill = (colour: string, { x, y, w, h }: Rect, isFilled = true): void => {
-    if (colour !== present) paint.fillStyle = colours[(present = colour)] ?? '';
+    if (colour !== present) paint.fillStyle = token((present = colour));
     paint.globalAlpha = isFilled ? 1 : 0.3;
     paint.fillRect(Math.round(x), Math.round(y), Math.max(1, Math.round(w)), Math.max(1, Math.round(h)));
   };
-  paint.font = `600 13px ${colours['sans']}`;
+  paint.font = `600 13px ${token('sans')}`;
   for (const box of cells) {
     const rect = { x: box.x * zoom + left, y: box.y * zoom + top, w: box.w * zoom, h: box.h * zoom };
     const { x, y, w, h } = rect;
@@ -81,13 +66,12 @@ export function paintCells(paint: CanvasRenderingContext2D, cells: readonly Mach
       continue;
     }
     present = ground === 'raised' || ground === 'line' ? 'text' : 'raised';
-    paint.fillStyle = colours[present] ?? '';
+    paint.fillStyle = token(present);
     paint.fillText(shortMachine(box.name), x + h * 0.06, y + (h * nameShare) / 2 + 5, w - h * 0.12);
     const { area, grid } = cellGrid(rect, slotsOf(scene, box.name));
     for (const pod of pods) {
-      const mark = slotRect(grid, scene.podSlots.get(pod.id) ?? 0);
-      const { colour, isFilled } = podLook(pod);
-      fill(pod.id === view.selected ? 'text' : colour, { ...mark, x: area.x + mark.x, y: area.y + mark.y }, isFilled && machine.on);
+      const { colour, isFilled } = lookOf(pod);
+      fill(colour, slotRect(grid, pod.slot, area), isFilled && machine.on);
     }
   }
   paint.globalAlpha = 1;

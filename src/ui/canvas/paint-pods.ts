@@ -1,8 +1,11 @@
 // Paints the pods of a crowded node, each in its slot: tinted by owner, and told apart without colour down to a few pixels.
+import { memoize, memoizeByIdentity } from '../../api/meta/memoize.ts';
 import type { PodRecord } from '../../scene/records.ts';
-import type { SceneState } from '../store/scene-store.ts';
+import { selects } from '../../scene/impact.ts';
+import type { Thing } from '../../scene/story/story.ts';
+import { thingOfPod, type PlacedPod, type SceneState } from '../store/scene-store.ts';
 import type { Rect } from './layout.ts';
-import { podLook, signs } from './looks.ts';
+import { podLook, signs, type PodLook } from './looks.ts';
 import { slotRect, type PodGrid } from './pod-grid.ts';
 
 /**
@@ -17,55 +20,46 @@ export function isPainted(crowded: boolean, grid: PodGrid): boolean {
   return grid.mode === 'dot' || grid.mode === 'field' || (crowded && (grid.mode === 'mark' || grid.mode === 'chip'));
 }
 
-const names = [
-  'good',
-  'bad',
-  'cold',
-  'accent',
-  'raised',
-  'text-soft',
-  'text',
-  'warn',
-  'line',
-  'line-strong',
-  'sans',
-  'owner-system',
-  ...Array.from({ length: 6 }, (_, at) => `owner-${at}`),
-];
-export type Colours = Readonly<Record<string, string>>;
-export function cssColours(): Colours {
-  const style = getComputedStyle(document.documentElement);
-  return Object.fromEntries(names.map((name) => [name, style.getPropertyValue(`--${name}`).trim()]));
+export type Palette = ReturnType<typeof createPalette>;
+
+/** The looks of pods for one theme, selection and step of a story. Pods that are selected or spoken of take the accent. */
+export function createPalette(scene: SceneState, selected: string | undefined, lit: ReadonlySet<Thing> | undefined) {
+  const object = scene.objects.get(selected ?? '');
+  const lookOf = (pod: PodRecord): PodLook => {
+    const isLit = pod.id === selected || (object !== undefined && selects(object, pod)) || lit?.has(thingOfPod(pod)) === true;
+    // A failing pod stays red among its lit siblings.
+    return isLit && (pod.mark !== 'failing' || pod.id === selected) ? { ...podLook(pod), colour: 'accent' } : podLook(pod);
+  };
+  return {
+    lookOf,
+    /** The value of a name in design/tokens.css. */
+    token: memoize((name: string) => getComputedStyle(document.documentElement).getPropertyValue(`--${name}`)),
+    /** The pods of one node, counted by their look. */
+    barOf: memoizeByIdentity((pods: readonly PodRecord[]) => {
+      const parts: { readonly colour: string; readonly isFilled: boolean; count: number }[] = [];
+      for (const { colour, isFilled } of pods.map(lookOf)) {
+        const part = parts.find((each) => each.colour === colour && each.isFilled === isFilled);
+        if (part === undefined) parts.push({ colour, isFilled, count: 1 });
+        else part.count++;
+      }
+      return parts;
+    }),
+  };
 }
 
-/** Paints all marks of one area, in the coordinates of the picture. */
-export function paintPods(
-  paint: CanvasRenderingContext2D,
-  pods: readonly PodRecord[],
-  slotOf: (pod: PodRecord) => number | undefined,
-  grid: PodGrid,
-  area: Rect,
-  selected: string | undefined,
-  colours: Colours,
-): void {
-  for (const pod of pods) {
-    const slot = slotOf(pod);
-    if (slot === undefined) continue;
-    const { x, y, w, h } = slotRect(grid, slot);
-    const size = Math.min(w, h, 24);
-    paintMark(paint, pod, area.x + x, area.y + y, size, colours);
-    if (pod.id !== selected) continue;
-    paint.strokeStyle = colours['accent'] ?? '';
-    paint.lineWidth = 2;
-    paint.strokeRect(area.x + x - 1.5, area.y + y - 1.5, size + 3, size + 3);
-  }
+/** More than a node can run. Only the pods that wait for a node exceed it, and by then they cover each other. */
+const maxMarks = 400;
+
+/** Paints the marks of one area, in the coordinates of the picture. */
+export function paintPods(paint: CanvasRenderingContext2D, pods: readonly PlacedPod[], grid: PodGrid, area: Rect, palette: Palette): void {
+  for (const pod of pods.slice(0, maxMarks)) paintMark(paint, palette.lookOf(pod), slotRect(grid, pod.slot, area), palette);
 }
 
-function paintMark(paint: CanvasRenderingContext2D, pod: PodRecord, x: number, y: number, size: number, colours: Colours): void {
-  const { colour, isFilled, sign } = podLook(pod);
+function paintMark(paint: CanvasRenderingContext2D, { colour, isFilled, sign }: PodLook, { x, y, w, h }: Rect, { token }: Palette): void {
+  const size = Math.min(w, h, 24);
   const hasSign = sign !== undefined && size >= 16;
-  paint.fillStyle = paint.strokeStyle = colours[colour] ?? '';
-  paint.lineWidth = 1;
+  paint.fillStyle = paint.strokeStyle = token(colour);
+  paint.lineWidth = colour === 'accent' && hasSign ? 2.5 : 1;
   if (!isFilled || hasSign) paint.strokeRect(x + 0.5, y + 0.5, size - 1, size - 1);
   paint.globalAlpha = hasSign ? 0.15 : 0.75;
   if (isFilled) paint.fillRect(x, y, size, size);
@@ -73,7 +67,7 @@ function paintMark(paint: CanvasRenderingContext2D, pod: PodRecord, x: number, y
   if (!hasSign) return;
   paint.save();
   paint.translate(x + (size - 14) / 2, y + (size - 14) / 2);
-  paint.strokeStyle = colours[signs[sign].colour] ?? '';
+  paint.strokeStyle = token(signs[sign].colour);
   paint.lineWidth = 1.8;
   paint.stroke(new Path2D(signs[sign].path));
   paint.restore();

@@ -1,5 +1,7 @@
 // Divides a machine's area among its pods. As they grow in number they become tiles, chips with the owner's name, marks, and a field.
-import type { Rect } from './layout.ts';
+import { memoizeByIdentity } from '../../api/meta/memoize.ts';
+import type { SceneState } from '../store/scene-store.ts';
+import type { Layout, Rect } from './layout.ts';
 
 export type PodMode = 'tile' | 'low' | 'chip' | 'mark' | 'dot' | 'field';
 export interface PodGrid {
@@ -16,6 +18,8 @@ const modes: readonly { readonly mode: PodMode; readonly width: number; readonly
   { mode: 'tile', width: 97, height: 83, space: 9 },
   { mode: 'tile', width: 97, height: 56, space: 9 },
   { mode: 'low', width: 97, height: 41, space: 9 },
+  { mode: 'low', width: 97, height: 32, space: 4 },
+  { mode: 'chip', width: 97, height: 26, space: 4 },
   { mode: 'chip', width: 52, height: 26, space: 4 },
   { mode: 'mark', width: 26, height: 26, space: 4 },
   { mode: 'dot', width: 13, height: 13, space: 2 },
@@ -37,12 +41,24 @@ export function gridFor(area: Pick<Rect, 'w' | 'h'>, slots: number): PodGrid {
   throw new Error('unreachable: the last mode takes any number');
 }
 
-/** The place of a slot inside the area. Slots beyond the capacity share the last places. */
-export function slotRect(grid: PodGrid, slot: number): Rect {
+/** Where the pods of a node stand; '' holds those that wait for one. */
+export function podArea(layout: Layout, scene: SceneState, node: string): Rect | undefined {
+  return node === '' ? layout.pending : layout.boxes.get(scene.nodes.get(node)?.machine ?? node)?.podArea;
+}
+
+/** One more than the highest slot in use on a node, those just left included. */
+export function slotsOf({ podsByNode, ghosts }: Pick<SceneState, 'podsByNode' | 'ghosts'>, node: string): number {
+  return Math.max(slotsUsed(podsByNode.get(node) ?? none), slotsUsed(ghosts.get(node) ?? none));
+}
+const none: readonly { readonly slot: number }[] = [];
+const slotsUsed = memoizeByIdentity((list: typeof none) => list.reduce((count, { slot }) => Math.max(count, slot + 1), 0));
+
+/** The place of a slot in an area that begins at `origin`. Slots beyond the capacity share the last places. */
+export function slotRect(grid: PodGrid, slot: number, origin = { x: 0, y: 0 }): Rect {
   const at = slot % grid.capacity;
   return {
-    x: (at % grid.columns) * grid.cellWidth,
-    y: Math.floor(at / grid.columns) * grid.cellHeight,
+    x: origin.x + (at % grid.columns) * grid.cellWidth,
+    y: origin.y + Math.floor(at / grid.columns) * grid.cellHeight,
     w: grid.cellWidth - grid.space,
     h: grid.cellHeight - grid.space,
   };

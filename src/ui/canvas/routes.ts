@@ -16,12 +16,8 @@ export interface Line {
 }
 
 const rowsOf = (layout: Layout, row: number) => [...layout.boxes.values()].filter((box) => box.row === row).sort((a, b) => a.x - b.x);
-const straight = (from: string, to: string, ...points: readonly Point[]): Line => ({
-  from,
-  to,
-  points,
-  path: points.map(({ x, y }, at) => `${at === 0 ? 'M' : 'L'}${x} ${y}`).join(''),
-});
+export const toPath = (points: readonly Point[]) => points.map(({ x, y }, at) => `${at === 0 ? 'M' : 'L'}${x} ${y}`).join('');
+const straight = (from: string, to: string, ...points: readonly Point[]): Line => ({ from, to, points, path: toPath(points) });
 
 /** Every wire that is drawn, once: from the control plane to each node, among masters, and to those outside. */
 export function wiresOf(layout: Layout): readonly Line[] {
@@ -35,7 +31,10 @@ export function wiresOf(layout: Layout): readonly Line[] {
   const [first] = masters;
   if (first === undefined) return lines;
   if (layout.isPhone) return phoneWires(layout, first);
-  if (balancer === undefined) for (const worker of workers) lines.push(curve(first, worker));
+  // A curve to a worker below the laptop's pill would pass through it.
+  const isBlocked = side.some((box) => box.role === 'client' && box.face === 'pill' && workers.some((one) => center(one).x < box.w));
+  if (balancer === undefined)
+    for (const worker of workers) lines.push(isBlocked ? elbow(first, worker, worker.y - 6) : curve(first, worker));
   else {
     const bus = center(balancer).y;
     const middle = center(balancer).x;
@@ -83,14 +82,35 @@ export function wiresOf(layout: Layout): readonly Line[] {
   return lines;
 }
 
-/** On a phone every machine hangs on one line through the lane. */
-function phoneWires({ boxes }: Layout, { name, lane }: MachineBox): readonly Line[] {
-  const ends = [...boxes.values()].map((box) => center(box).x);
-  const hub = [...boxes.values()].filter((box) => box.row === 0).length > 1 ? 'load-balancer' : name;
-  const stubs = [...boxes.values()].map((box) =>
-    straight(hub, box.name, { x: center(box).x, y: lane }, { x: center(box).x, y: box.row === 0 ? box.h : box.y }),
-  );
-  return [straight('', '', { x: Math.min(...ends), y: lane }, { x: Math.max(...ends), y: lane }), ...stubs];
+/** On a phone each row hangs on a rail at its edge of the lane. A trunk joins them, which leaves the lane free for a pill and pods. */
+function phoneWires({ boxes, gap, etcd }: Layout, { name }: MachineBox): readonly Line[] {
+  const hub = etcd.members > 1 ? 'load-balancer' : name;
+  const middle = center(gap);
+  const branches = [...boxes.values()].map((box) => {
+    if (box.row < 0) return straight(hub, box.name, middle, { x: box.x, y: middle.y });
+    const socket = socketOf(box, middle.y);
+    const y = socket.y + (box.row === 0 ? 5 : -5);
+    return straight(hub, box.name, { x: middle.x, y }, { x: socket.x, y }, socket);
+  });
+  return [straight('', '', { x: middle.x, y: gap.y + 5 }, { x: middle.x, y: gap.y + gap.h - 5 }), ...branches];
+}
+
+/** The middle of the machine's edge that faces the height `y`. */
+const socketOf = (box: Rect, y: number): Point => ({ x: center(box).x, y: box.y > y ? box.y : box.y + box.h });
+
+/** From one machine to another along the height `y`. */
+function elbow(from: MachineBox, to: MachineBox, y: number): Line {
+  const [a, b] = [socketOf(from, y), socketOf(to, y)];
+  return straight(from.name, to.name, a, { x: a.x, y }, { x: b.x, y }, b);
+}
+
+/** A packet's way through these machines: one leg from edge to edge for each change of machine. */
+export function packetLegs({ boxes, gap }: Layout, machines: readonly string[]): readonly Line[] {
+  const stops = machines.flatMap((name) => boxes.get(name) ?? []);
+  return stops.flatMap((to, at) => {
+    const from = stops[at - 1] ?? to;
+    return from === to ? [] : elbow(from, to, gap.y + 18);
+  });
 }
 
 function curve(from: MachineBox, to: MachineBox): Line {

@@ -26,7 +26,9 @@ export function useWish(isPhone: boolean): { readonly wish: Wish; readonly turnT
   const way = useView((view) => view.way);
   const spoken = useScene((scene) => [...litMachines(lit, scene)].join(' '));
   // If nothing else matters, a phone shows the first node that runs one of the reader's pods.
-  const busy = useScene((scene) => [...scene.machines.keys()].find((name) => scene.podsByNode.get(name)?.some((pod) => !isSystem(pod))));
+  const busy = useScene((scene) =>
+    isPhone ? [...scene.machines.keys()].find((name) => scene.podsByNode.get(name)?.some((pod) => !isSystem(pod))) : undefined,
+  );
   const showAll = useShown((shown) => shown.outside);
   const needed = useLesson((state) => state.machines);
   const [turned, setTurned] = useState<{ readonly from: string; readonly to: readonly string[] }>({ from: '', to: [] });

@@ -17,3 +17,16 @@ export async function showFirstScene(run: Run): Promise<void> {
   restartRun(opening.run, opening.moments, opening.nowMs, true);
   scene.restart(opening.scene);
 }
+
+let resolvePainted: () => void;
+/** Resolves after the first picture was painted, or after a second: a hidden tab paints nothing. */
+export const firstPaint = new Promise<void>((resolve) => {
+  resolvePainted = resolve;
+  setTimeout(resolve, 1000);
+});
+
+/** bench/start.ts reads the first of these marks. */
+export function markFirstPicture(): void {
+  performance.mark('first-node');
+  requestAnimationFrame(() => setTimeout(resolvePainted));
+}

@@ -75,7 +75,8 @@ function forgetPlace(): void {
   }
 }
 
-function readPlace(): { readonly link: string; readonly ownLink: string; readonly root?: number; readonly step?: number } | undefined {
+export function readPlace():
+  { readonly link: string; readonly ownLink: string; readonly root?: number; readonly step?: number } | undefined {
   try {
     const kept: unknown = JSON.parse(localStorage.getItem(key) ?? 'null');
     if (typeof kept !== 'object' || kept === null) return undefined;

@@ -21,7 +21,6 @@ export function createPodSlots() {
   const places = new Map<string, { readonly node: string; readonly slot: number }>();
   const nodes = new Map<string, NodeSlots>();
   const gone = new Map<string, Ghost[]>();
-  let slotsOut: ReadonlyMap<string, number> | undefined;
   let ghostsOut: ReadonlyMap<string, readonly Ghost[]> | undefined;
 
   function of(node: string): NodeSlots {
@@ -36,21 +35,22 @@ export function createPodSlots() {
   }
 
   return {
-    enter(pod: PodRecord): void {
-      if (places.has(pod.id)) return;
+    /** Returns the pod's slot. */
+    enter(pod: PodRecord): number {
+      const known = places.get(pod.id);
+      if (known !== undefined) return known.slot;
       const slots = of(pod.node);
       let slot = slots.lowest;
       while (slots.taken.has(slot)) slot += 1;
       slots.taken.add(slot);
       slots.lowest = slot + 1;
       places.set(pod.id, { node: pod.node, slot });
-      slotsOut = undefined;
+      return slot;
     },
     leave(pod: PodRecord, asGhost: boolean, realMs: number): void {
       const place = places.get(pod.id);
       if (place === undefined) return;
       places.delete(pod.id);
-      slotsOut = undefined;
       if (!asGhost) {
         free(place.node, place.slot);
         return;
@@ -73,13 +73,11 @@ export function createPodSlots() {
       if (changed) ghostsOut = undefined;
       return changed;
     },
-    all: () => (slotsOut ??= new Map([...places].map(([id, place]) => [id, place.slot]))),
     ghosts: () => (ghostsOut ??= new Map(gone)),
     clear(): void {
       places.clear();
       nodes.clear();
       gone.clear();
-      slotsOut = undefined;
       ghostsOut = undefined;
     },
   };

@@ -33,7 +33,11 @@ describe('scene store', () => {
     room.restart([pod('a', 'n'), pod('b', 'n'), pod('c', 'n')]);
     room.applyFrame([{ ...none, removed: [pod('a', 'n')] }], 1000);
     room.applyFrame([{ ...none, added: [pod('d', 'n')] }], 1001);
-    const slot = (name: string) => room.store.getState().podSlots.get(`pod:${name}`);
+    const slot = (name: string) =>
+      room.store
+        .getState()
+        .podsByNode.get('n')
+        ?.find((each) => each.name === name)?.slot;
     expect([slot('b'), slot('c'), slot('d')]).toEqual([1, 2, 3]);
     room.sweepGhosts(60_000);
     room.applyFrame([{ ...none, added: [pod('e', 'n')] }], 60_001);
@@ -54,6 +58,18 @@ describe('scene store', () => {
     const before = room.store.getState().podsByNode.get('n1');
     room.applyFrame([{ ...none, added: [pod('c', 'n2')] }], 0);
     expect(room.store.getState().podsByNode.get('n1')).toBe(before);
+  });
+
+  test('a pod is found by its name until it goes or the run restarts, and no frame copies the table', () => {
+    const room = createSceneStore();
+    room.restart([pod('a', 'n'), pod('b', 'n')]);
+    const { pods } = room.store.getState();
+    const successor = pod('a', 'm', { id: 'pod:a2' });
+    room.applyFrame([{ ...none, removed: [...pods.values()], added: [successor] }], 0);
+    expect(room.store.getState().pods).toBe(pods);
+    expect([...room.store.getState().podsByThing]).toEqual([['pod:default/a', successor]]);
+    room.restart([]);
+    expect(room.store.getState()).toMatchObject({ pods: new Map(), podsByThing: new Map() });
   });
 
   test('applying a diff and then its reverse gives the same scene', () => {

@@ -1,6 +1,7 @@
 // The cluster as it is drawn now. `applyFrame` and `restart` are the only writers; everything else reads.
 // Tables are replaced only when they changed, and the lists per machine only for machines that changed, so that a component that
-// selects one machine's pods renders again only when those pods did.
+// selects one machine's pods renders again only when those pods did. The tables with an entry for each pod are too large to
+// copy in every frame and change in place: select a record from them, never the table (decision 310).
 import { createStore } from 'zustand/vanilla';
 import { useStore } from 'zustand';
 import type {
@@ -15,17 +16,24 @@ import type {
   TrafficRecord,
   WireRecord,
 } from '../../scene/records.ts';
+import { podThing, type Thing } from '../../scene/story/story.ts';
 import { createPodSlots, type Ghost } from './pod-slots.ts';
+
+/** `slot`: its place among the pods of its node. */
+export type PlacedPod = PodRecord & { readonly slot: number };
 
 export interface SceneState {
   readonly machines: ReadonlyMap<string, MachineRecord>;
+  /** Changes in place. */
   readonly processes: ReadonlyMap<string, ProcessRecord>;
   readonly processesByMachine: ReadonlyMap<string, readonly ProcessRecord[]>;
   readonly nodes: ReadonlyMap<string, NodeRecord>;
+  /** Changes in place. */
   readonly pods: ReadonlyMap<string, PodRecord>;
+  /** By the name that stories use. Changes in place. */
+  readonly podsByThing: ReadonlyMap<Thing, PodRecord>;
   /** By node name; '' holds those that have none yet. Pods that are drawn as a process chip are left out. */
-  readonly podsByNode: ReadonlyMap<string, readonly PodRecord[]>;
-  readonly podSlots: ReadonlyMap<string, number>;
+  readonly podsByNode: ReadonlyMap<string, readonly PlacedPod[]>;
   readonly ghosts: ReadonlyMap<string, readonly Ghost[]>;
   readonly objects: ReadonlyMap<string, ObjectRecord>;
   readonly wires: ReadonlyMap<string, WireRecord>;
@@ -35,20 +43,23 @@ export interface SceneState {
   readonly epoch: number;
 }
 
-const noScene = {
+export const thingOfPod = (pod: PodRecord): Thing => podThing(`${pod.namespace}/${pod.name}`);
+
+const emptyScene = (epoch: number): SceneState => ({
+  epoch,
   machines: new Map(),
   processes: new Map(),
   processesByMachine: new Map(),
   nodes: new Map(),
   pods: new Map(),
   podsByNode: new Map(),
-  podSlots: new Map(),
+  podsByThing: new Map(),
   ghosts: new Map(),
   objects: new Map(),
   wires: new Map(),
   faults: new Map(),
   traffic: new Map(),
-};
+});
 
 /** Pods that a master or worker runs as one of its own processes: drawn as that process, not as a pod mark. */
 export function isChipPod(pod: PodRecord): boolean {
@@ -80,11 +91,9 @@ export function containerProcess(state: SceneState, pod: PodRecord, container: s
   return state.processesByMachine.get(pod.node)?.find((process) => process.pod === pod.id && process.name.split('/')[0] === container);
 }
 
-export type SceneStore = ReturnType<typeof createSceneStore>;
-
 export function createSceneStore() {
-  const store = createStore<SceneState>(() => ({ ...noScene, epoch: 0 }));
-  const byNode = new Map<string, Map<string, PodRecord>>();
+  const store = createStore<SceneState>(() => emptyScene(0));
+  const byNode = new Map<string, Map<string, PlacedPod>>();
   const byMachine = new Map<string, Map<string, ProcessRecord>>();
   const slots = createPodSlots();
 
@@ -104,10 +113,13 @@ export function createSceneStore() {
     const touchedNodes = new Set<string>();
     const touchedMachines = new Set<string>();
 
-    /** Copies the record's table on its first change in this batch. */
+    const podsByThing = state.podsByThing as Map<Thing, PodRecord>;
+
+    /** Copies a small table on its first change in this batch. */
     const tableOf = (record: SceneRecord): Map<string, SceneRecord> => {
       const name = tableNames[record.table];
-      if (next[name] === state[name]) Object.assign(next, { [name]: new Map<string, SceneRecord>(state[name]) });
+      const isLarge = name === 'pods' || name === 'processes';
+      if (!isLarge && next[name] === state[name]) Object.assign(next, { [name]: new Map<string, SceneRecord>(state[name]) });
       return next[name] as Map<string, SceneRecord>;
     };
     const unplace = (pod: PodRecord, asGhost: boolean): void => {
@@ -123,10 +135,10 @@ export function createSceneStore() {
       if (record.table === 'pod' && !isChipPod(record)) {
         const before = next.pods.get(record.id);
         if (before !== undefined && before.node !== record.node) unplace(before, false);
-        index(byNode, record.node, record.id, record);
-        slots.enter(record);
+        index(byNode, record.node, record.id, { ...record, slot: slots.enter(record) });
         touchedNodes.add(record.node);
       }
+      if (record.table === 'pod') podsByThing.set(thingOfPod(record), record);
       tableOf(record).set(keyOf(record), record);
     };
     const drop = (record: SceneRecord): void => {
@@ -135,6 +147,7 @@ export function createSceneStore() {
         touchedMachines.add(record.machine);
       }
       if (record.table === 'pod' && !isChipPod(record)) unplace(record, record.node !== '');
+      if (record.table === 'pod') podsByThing.delete(thingOfPod(record));
       tableOf(record).delete(keyOf(record));
     };
 
@@ -153,7 +166,6 @@ export function createSceneStore() {
       const groups = new Map(state.podsByNode);
       for (const node of touchedNodes) groups.set(node, [...(byNode.get(node)?.values() ?? [])]);
       next.podsByNode = groups;
-      next.podSlots = slots.all();
       next.ghosts = slots.ghosts();
     }
     return next;
@@ -172,7 +184,7 @@ export function createSceneStore() {
       byMachine.clear();
       slots.clear();
       const epoch = store.getState().epoch + 1;
-      store.setState(write({ ...noScene, epoch }, [{ added: records, updated: [], removed: [] }], 0), true);
+      store.setState(write(emptyScene(epoch), [{ added: records, updated: [], removed: [] }], 0), true);
     },
     /** Everything that is drawn now, flat. */
     *records(): Iterable<SceneRecord> {
@@ -180,7 +192,7 @@ export function createSceneStore() {
     },
     /** Frees the slots of pods that were deleted a while ago. Returns true while some remain. */
     sweepGhosts(realMs: number): boolean {
-      if (slots.sweep(realMs)) store.setState({ ghosts: slots.ghosts(), podSlots: slots.all() });
+      if (slots.sweep(realMs)) store.setState({ ghosts: slots.ghosts() });
       return slots.ghosts().size > 0;
     },
   };

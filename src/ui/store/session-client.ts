@@ -49,13 +49,15 @@ const queries = new Map<number, (answer: unknown) => void>();
 const outsideListeners = new Set<(id: number, answer: ExternalResponse) => void>();
 const restartListeners = new Set<(run: Run) => void>();
 
-export function connect(with_: SessionPort): void {
-  port = with_;
+/** Messages wait until the port is there and its session is ready. */
+export function connect(coming: SessionPort | Promise<SessionPort>): void {
   ready = new Promise((resolve) => {
-    with_.listen((message) => {
-      if (message.kind === 'ready') resolve();
-      else take(message);
-    });
+    const listen = (opened: SessionPort): void => {
+      port = opened;
+      opened.listen((message) => (message.kind === 'ready' ? resolve() : take(message)));
+    };
+    if (coming instanceof Promise) coming.then(listen, () => runStore.setState({ phase: 'unsupported' }));
+    else listen(coming);
   });
 }
 

@@ -16,9 +16,7 @@ const noRaft: RaftRecord = { role: 'follower', term: 0, leader: '', lastIndex: 0
 
 export function Members() {
   const { t } = useTranslation('etcd');
-  const processes = useScene((scene) => scene.processes);
-  const machines = useScene((scene) => scene.machines);
-  const faults = useScene((scene) => scene.faults);
+  const { processes, machines, faults } = useScene((scene) => scene);
   const isOn = (machine: string): boolean => machines.get(machine)?.on === true;
   const membership = useMembership(
     [...processes.values()].find((process) => process.program === 'etcd' && process.state === 'running' && isOn(process.machine)),

@@ -11,8 +11,7 @@ const maxRows = 40;
 /** With `uid`, shows only that object and the objects that it owns. */
 export function Gaps({ uid }: { readonly uid?: string }) {
   const { t } = useTranslation('about', { keyPrefix: 'gaps' });
-  const objects = useScene((scene) => scene.objects);
-  const pods = useScene((scene) => scene.pods);
+  const { objects, pods } = useScene((scene) => scene);
   const gaps = computeGaps([...objects.values()], pods.values()).filter(
     ({ object }) => uid === undefined || object.uid === uid || object.owner?.uid === uid,
   );

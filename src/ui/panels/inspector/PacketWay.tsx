@@ -2,8 +2,7 @@
 // picture.
 import { useEffect, useId, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { PodRecord } from '../../../scene/records.ts';
-import { useScene } from '../../store/scene-store.ts';
+import { scene, useScene } from '../../store/scene-store.ts';
 import type { Place } from '../../store/types.ts';
 import { viewStore } from '../../store/view-store.ts';
 import panels from '../panels.module.css';
@@ -35,11 +34,8 @@ export function PacketWay({ from, start }: { readonly from: string; readonly sta
   const [typed, setTyped] = useState<string>();
   const to = typed ?? targets[0] ?? '';
   const way = useAnswer<Way>(to.trim() === '' ? undefined : { query: 'path', from, to: to.trim() });
-  const pods = useScene((scene) => scene.pods);
   useEffect(() => {
-    viewStore.setState({ way: way === undefined ? [] : placesOf(start, way, pods.values()) });
-    // Places follow from the answer; pods that come and go meanwhile do not move it.
-    // eslint-disable-next-line react-hooks/exhaustive-deps
+    viewStore.setState({ way: way === undefined ? [] : placesOf({ machine: start.machine, process: start.process }, way) });
   }, [way, start.machine, start.process]);
   useEffect(() => () => viewStore.setState({ way: [] }), []);
   return (
@@ -85,8 +81,8 @@ export function PacketWay({ from, start }: { readonly from: string; readonly sta
   );
 }
 
-function placesOf(start: Place, { hops, process: taker = '' }: Way, pods: Iterable<PodRecord>): readonly Place[] {
-  const byIp = new Map([...pods].filter((pod) => pod.ip !== '').map((pod) => [`${pod.node} ${pod.ip}`, pod.name]));
+function placesOf(start: Place, { hops, process: taker = '' }: Way): readonly Place[] {
+  const { podsByNode } = scene.store.getState();
   const places: Place[] = [start];
   for (const { machine, kind, what } of hops) {
     // Names are looked up where the packet starts, a wire is what lies between two places, and a closed port is where the packet is
@@ -94,7 +90,7 @@ function placesOf(start: Place, { hops, process: taker = '' }: Way, pods: Iterab
     if (kind === 'dns' || kind === 'link' || kind === 'local' || kind === 'closed') continue;
     const ip = /\d+\.\d+\.\d+\.\d+$/.exec(what)?.[0] ?? '';
     const processes: Readonly<Record<string, string | undefined>> = {
-      veth: byIp.get(`${machine} ${ip}`),
+      veth: podsByNode.get(machine)?.find((pod) => ip !== '' && pod.ip === ip)?.name,
       listen: taker.slice(taker.lastIndexOf('/') + 1),
       nat: 'kube-proxy',
       refused: 'kube-proxy',
