@@ -1,12 +1,25 @@
 // How the page is built: one static folder that works from any path, with the simulation in a module worker.
 import react from '@vitejs/plugin-react';
-import { defineConfig } from 'vite';
+import { defineConfig, type Plugin } from 'vite';
 import { offlinePlugin } from './scripts/offline-plugin.ts';
 import { standaloneScripts } from './scripts/standalone-scripts.ts';
 
+/** With this first line, Chromium compiles the page's script while it downloads, not function by function on the main thread. */
+const compileHint: Plugin = {
+  name: 'compile-hint',
+  generateBundle: {
+    // Vite puts a line of its own before any banner.
+    order: 'post',
+    handler(_options, bundle) {
+      for (const file of Object.values(bundle))
+        if (file.type === 'chunk' && file.isEntry) file.code = `//# allFunctionsCalledOnLoad\n${file.code}`;
+    },
+  },
+};
+
 export default defineConfig({
   base: './',
-  plugins: [react(), standaloneScripts(), offlinePlugin()],
+  plugins: [react(), compileHint, standaloneScripts(), offlinePlugin()],
   worker: {
     format: 'es',
     rolldownOptions: {
