@@ -16,6 +16,9 @@ test('the inspector shows the work of a frozen controller and acts on workloads,
   await expect(page.locator('[data-gaps] [data-open="true"] td')).toHaveText(['Deployment web', '3', '1', 'add 2']);
 
   await terrarium.pods('ready', 'default/web-').click();
+  await page.getByRole('tab', { name: 'Route' }).click();
+  await expect(terrarium.thing('process:m-k8s/kube-apiserver'), 'the packet ends there').toHaveAttribute('data-light', 'lit');
+  await expect(page.getByRole('button', { name: terrarium.t('canvas.fit') }), 'making room is no move by the reader').toHaveCount(0);
   await page.getByRole('button', { name: 'Kill the container redis' }).click();
   await expect(page.locator('[data-story] h2')).toContainText('redis');
   await page.keyboard.press('Escape');

@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { parseLesson } from '../src/lesson/parse-lesson.ts';
 import { folders, readOrder } from '../src/lesson/testing/folders.ts';
-import { expect as soon, Terrarium, test } from './page.ts';
+import { expect as soon, paintFlat, Terrarium, test } from './page.ts';
 
 // A trace takes a picture of the page at every press, which costs more than the lesson does.
 test.use({ trace: 'off', contextOptions: { reducedMotion: 'reduce' } });
@@ -48,15 +48,6 @@ async function playToEnd({ page, phone }: Terrarium): Promise<void> {
   }
 }
 
-/** Runs in the page. Without a GPU, painting costs more than a lesson does. The picture's components still run; other tests look at it. */
-function paintLess(): void {
-  const sheet = new CSSStyleSheet();
-  sheet.replaceSync(`
-    #cluster { content-visibility: hidden }
-    * { box-shadow: none !important; background-image: none !important; transition: none !important }`);
-  document.adoptedStyleSheets.push(sheet);
-}
-
 const taken = (page: Page, id: string) => page.locator(`[data-lesson-taken="${id}"]`);
 
 test.describe('played', { tag: '@lessons' }, () => {
@@ -64,7 +55,7 @@ test.describe('played', { tag: '@lessons' }, () => {
   let shared: Terrarium;
   test.beforeAll(async ({ browser }, info) => {
     shared = new Terrarium(await browser.newPage({ reducedMotion: 'reduce' }), info.project.name);
-    await shared.page.addInitScript(paintLess);
+    await shared.page.addInitScript(paintFlat, true);
     await shared.open();
   });
   test.afterAll(() => shared.page.close());
@@ -81,7 +72,7 @@ test.describe('played', { tag: '@lessons' }, () => {
 });
 
 test.describe('by hand', () => {
-  test.beforeEach(({ page }) => page.addInitScript(paintLess));
+  test.beforeEach(({ page }) => page.addInitScript(paintFlat, true));
 
   test('a goal is met in a tool or by a command, and a reload keeps the step', async ({ terrarium }) => {
     const { page } = terrarium;

@@ -200,10 +200,14 @@ export class Terrarium {
   }
 }
 
-/** Runs in the page. Without a GPU, shadows and the dotted ground take a large part of a test's time. They affect no layout. */
-export function paintFlat(): void {
+/**
+ * Runs in the page. Without a GPU, painting takes a large part of a test's time. This leaves out what affects no layout, or the whole
+ * picture; its components still run.
+ */
+export function paintFlat(hidesPicture = false): void {
   const sheet = new CSSStyleSheet();
-  sheet.replaceSync('* { box-shadow: none !important; background-image: none !important }');
+  sheet.replaceSync('* { box-shadow: none !important; background-image: none !important; transition: none !important }');
+  if (hidesPicture) sheet.insertRule('#cluster { content-visibility: hidden }');
   document.adoptedStyleSheets.push(sheet);
 }
 

@@ -63,6 +63,15 @@ test('a projector, and a thousand pods', async ({ terrarium }, info) => {
   await expect(page.locator('[data-object="Deployment/many"]')).toContainText('1000/1000', { timeout: 180_000 });
   await terrarium.press('page:time.pause');
   await look(terrarium, 'many-desktop-en');
+  // The accent is the only colour of these marks with more red than green.
+  const hasAccent = () =>
+    page.locator('#cluster canvas').evaluate((canvas: HTMLCanvasElement) => {
+      const bytes = canvas.getContext('2d')?.getImageData(0, 0, canvas.width, canvas.height).data;
+      return bytes?.some((red, at) => at % 4 === 0 && red > Number(bytes[at + 1]) && Number(bytes[at + 3]) > 150);
+    });
+  expect(await hasAccent()).toBe(false);
+  await page.locator('[data-object="Deployment/many"]').click();
+  await expect.poll(hasAccent).toBe(true);
 
   await page.setViewportSize({ width: 1280, height: 720 });
   await terrarium.open('?projector');

@@ -8,6 +8,7 @@ import { DialogFrame } from '../design/DialogFrame.tsx';
 import { Field, Fields } from '../design/Field.tsx';
 import { select } from '../store/view-store.ts';
 import { apiBase, closeDialog, settings } from './attach-store.ts';
+import panels from '../panels/panels.module.css';
 import css from './attach.module.css';
 
 export function ChangeDialog({ change }: { readonly change: Change }) {
@@ -79,13 +80,13 @@ function Review({ change, cancel }: { readonly change: Change; readonly cancel: 
   return (
     <div className={css.form}>
       <p>{t('line')}</p>
-      <pre className={css.code}>{kubectlLine([...change.args, ...settings.kubectlFlags])}</pre>
+      <pre className={panels.code}>{kubectlLine([...change.args, ...settings.kubectlFlags])}</pre>
       <p role="status">{t(progress.state)}</p>
       {'message' in progress && <p role="alert">{progress.message}</p>}
       {written.length > 0 && <p>{t('written', { titles: written.join(', ') })}</p>}
       {progress.state === 'passed' &&
         progress.result.diffs.map(({ title, lines }, index) => (
-          <pre key={index} className={css.code} data-diff>
+          <pre key={index} className={`${panels.code} ${css.diff}`} data-diff>
             <b>{title}</b>
             {(lines.length === 0 ? [t(change.writes[index]?.verb === 'delete' ? 'deleted' : 'same')] : lines).map((line, at) => (
               <span key={at} data-sign={line[0]}>

@@ -7,6 +7,7 @@ import { Button } from '../design/Button.tsx';
 import { DialogFrame } from '../design/DialogFrame.tsx';
 import metricsServer from '../panels/editor/examples/metrics-server.yaml?raw';
 import { apiBase, cache, closeDialog, settings } from './attach-store.ts';
+import panels from '../panels/panels.module.css';
 import css from './attach.module.css';
 
 export function CopyDialog() {
@@ -63,7 +64,7 @@ export function CopyDialog() {
             </p>
             <details>
               <summary>YAML</summary>
-              <pre className={css.code}>{copy.manifest}</pre>
+              <pre className={panels.code}>{copy.manifest}</pre>
             </details>
             <Button kind="primary" onClick={() => window.open(copy.url, '_blank', 'noopener,noreferrer')}>
               {t('copy.open')}

@@ -13,6 +13,7 @@ import { useScene } from '../store/scene-store.ts';
 import { parseThing, select } from '../store/view-store.ts';
 import { apiBase, cache, openDialog, settings, useCluster } from './attach-store.ts';
 import { Events, List, nodeRow, objectRow, podRow } from './lists.tsx';
+import panels from '../panels/panels.module.css';
 import css from './attach.module.css';
 
 interface Subject extends Target {
@@ -79,7 +80,7 @@ function Details({ subject }: { readonly subject: Subject }) {
       <Events events={[...cache.events.group(uid), ...(kind === 'Node' ? cache.events.group(name) : [])]} />
       <details onToggle={({ currentTarget }) => currentTarget.open && void loadYaml()}>
         <summary>YAML</summary>
-        <pre className={css.code}>{yaml}</pre>
+        <pre className={panels.code}>{yaml}</pre>
       </details>
     </>
   );

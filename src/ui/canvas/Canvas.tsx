@@ -156,12 +156,11 @@ export function Canvas({ quiet = false, clear = nothingCovered, scale = 1 }: Can
       <div
         ref={wrapper}
         className={css.canvas}
-        data-phone={layout.isPhone}
         data-past={past && !isTold && !isSlowed}
         role="application"
         aria-label={t('canvas.label')}
         aria-roledescription={t('canvas.hint')}
-        style={{ '--left': `${clear.left}px`, '--right': `${clear.right}px`, '--bottom': `${clear.bottom}px` } as React.CSSProperties}
+        style={{ '--right': `${clear.right}px`, '--bottom': `${clear.bottom}px` } as React.CSSProperties}
         tabIndex={quiet ? -1 : 0}
         id="cluster"
         onKeyDown={(event) => moveAmongThings(event, wrapper.current)}

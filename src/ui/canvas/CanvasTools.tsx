@@ -24,7 +24,7 @@ export function CanvasTools() {
   const clear = () => viewStore.setState({ chosenMachines: [] });
   if (isTold) return null;
   return (
-    <div className={css.tools} data-card>
+    <div className={css.tools}>
       {chosen.length > 0 && !isAttached && (
         <>
           <Button

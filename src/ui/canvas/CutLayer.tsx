@@ -37,7 +37,6 @@ function Sheet() {
     <div
       className={css.cutSheet}
       data-cut-sheet
-      data-card
       onPointerDown={(event) => {
         if (event.target instanceof Element && event.target.closest('button') !== null) return;
         event.currentTarget.setPointerCapture(event.pointerId);

@@ -13,7 +13,7 @@ import type { agents, Face, Part, Rect } from './layout.ts';
 import { useIsOnWay } from './light.ts';
 import { chipProcess, processLook, sideOf } from './looks.ts';
 import { isAttached } from '../attach/mode.ts';
-import css from './machine.module.css';
+import css from './part.module.css';
 
 function usePart(machine: string, program: string, on: boolean) {
   const process = useScene((scene) => chipProcess(scene.processesByMachine.get(machine), program));

@@ -16,20 +16,11 @@ export function Button({ kind = 'plain', children, className, ...rest }: ButtonP
 
 interface IconButtonProps extends ButtonHTMLAttributes<HTMLButtonElement> {
   readonly label: string;
-  readonly pressed?: boolean;
-  readonly shortcut?: string;
   readonly children: ReactNode;
 }
-export function IconButton({ label, pressed, shortcut, children, className, ...rest }: IconButtonProps) {
+export function IconButton({ label, children, className, ...rest }: IconButtonProps) {
   return (
-    <button
-      type="button"
-      className={[css.icon, className].join(' ')}
-      aria-label={label}
-      title={shortcut === undefined ? label : `${label} (${shortcut})`}
-      {...(pressed === undefined ? {} : { 'aria-pressed': pressed })}
-      {...rest}
-    >
+    <button type="button" className={[css.icon, className].join(' ')} aria-label={label} title={label} {...rest}>
       {children}
     </button>
   );

@@ -14,6 +14,7 @@ import { axisFor, type Axis } from '../timeline/axis.ts';
 import { closeDrawer, openDrawer, useView } from '../store/view-store.ts';
 import { MenuButton } from '../design/MenuButton.tsx';
 import { Scrubber } from '../timeline/Scrubber.tsx';
+import line from '../timeline/track.module.css';
 import css from './page.module.css';
 
 export function TimeBar({ compact = false }: { readonly compact?: boolean }) {
@@ -96,9 +97,9 @@ function Track() {
       ),
     [marks, endSeconds],
   );
-  if (run === undefined) return <div className={css.track} />;
+  if (run === undefined) return <div className={line.track} />;
   return (
-    <div className={css.track}>
+    <div className={line.track}>
       <Progress axis={axis} />
       <Scrubber axis={axis} />
       {marks.map((moment) => {
@@ -108,7 +109,7 @@ function Track() {
             key={moment.id}
             type="button"
             tabIndex={-1}
-            className={css.mark}
+            className={line.mark}
             data-level={moment.level}
             style={{ left: `${axis.toPart(moment.atMs) * 100}%` }}
             title={text}
@@ -125,8 +126,8 @@ function Progress({ axis }: { readonly axis: Axis }) {
   const part = useRun((state) => Math.round(axis.toPart(state.nowMs) * 1000) / 10);
   return (
     <>
-      <span className={css.passed} style={{ width: `${part}%` }} />
-      <span className={css.head} style={{ left: `${part}%` }} />
+      <span className={line.passed} style={{ width: `${part}%` }} />
+      <span className={line.head} style={{ left: `${part}%` }} />
     </>
   );
 }

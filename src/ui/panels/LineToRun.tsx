@@ -15,7 +15,7 @@ export function LineToRun({ machine, line }: { readonly machine: string; readonl
   };
   return (
     <div className={css.line}>
-      <code>
+      <code className={css.code}>
         {machine}$ {line}
       </code>
       <Button onClick={run}>{t('terminal.run')}</Button>

@@ -4,7 +4,7 @@ import { clock } from '../i18n/format.ts';
 import { useRun } from '../store/run-store.ts';
 import { session } from '../store/session-client.ts';
 import type { Axis } from './axis.ts';
-import css from '../layout/page.module.css';
+import css from './track.module.css';
 
 /** Whole steps: the browser rounds a fraction, and React takes that for another change. */
 const steps = 1000;

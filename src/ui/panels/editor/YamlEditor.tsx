@@ -2,6 +2,7 @@
 // pointer.
 import { useRef, useState, type ComponentType } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../design/Button.tsx';
 import { Boundary } from '../../design/Boundary.tsx';
 import { showPanel } from '../../layout/show-panel.ts';
 import { applyYaml, leaveEditor, runLine } from '../../store/actions.ts';
@@ -10,6 +11,7 @@ import { useTerminal, type OpenEdit } from '../../store/terminal-store.ts';
 import { check, editorStore, examples, openText, reveal, useEditor, type Cursor, type YamlProblem } from './editor-store.ts';
 import { problemText } from './problem-text.ts';
 import { PlainEditor } from './PlainEditor.tsx';
+import panels from '../panels.module.css';
 import css from './editor.module.css';
 
 function wantsMonaco(): boolean {
@@ -92,6 +94,7 @@ export function YamlEditor({ compact = false }: { readonly compact?: boolean }) 
           <label className={css.examples}>
             <span className="visually-hidden">{t('editor.examples')}</span>
             <select
+              className={panels.select}
               value={file in examples ? file : ''}
               onChange={(event) => openText(event.target.value, examples[event.target.value] ?? '')}
             >
@@ -104,16 +107,10 @@ export function YamlEditor({ compact = false }: { readonly compact?: boolean }) 
             </select>
           </label>
           <span className={css.space} />
-          <button
-            type="button"
-            className={css.quiet}
-            onClick={() => void runLine('kubectl diff -f -', 'laptop', editorStore.getState().text)}
-          >
-            {t('editor.diff')}
-          </button>
-          <button type="button" className={css.apply} onClick={apply} title="Ctrl Enter">
+          <Button onClick={() => void runLine('kubectl diff -f -', 'laptop', editorStore.getState().text)}>{t('editor.diff')}</Button>
+          <Button kind="primary" onClick={apply} title="Ctrl Enter">
             {t('editor.apply')}
-          </button>
+          </Button>
         </div>
       )}
       <div className={css.body}>
@@ -145,12 +142,10 @@ function EditBar({ edit }: { readonly edit: OpenEdit }) {
         {edit.what}
       </span>
       <span className={css.space} />
-      <button type="button" className={css.quiet} onClick={() => leave(edit, edit.text)}>
-        {t('editor.discard')}
-      </button>
-      <button type="button" className={css.apply} onClick={() => leave(edit, editorStore.getState().text)} title="Ctrl Enter">
+      <Button onClick={() => leave(edit, edit.text)}>{t('editor.discard')}</Button>
+      <Button kind="primary" onClick={() => leave(edit, editorStore.getState().text)} title="Ctrl Enter">
         {t('editor.save')}
-      </button>
+      </Button>
     </div>
   );
 }

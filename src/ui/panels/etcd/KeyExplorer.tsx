@@ -7,6 +7,8 @@ import { clock } from '../../i18n/format.ts';
 import { session } from '../../store/session-client.ts';
 import { EtcdKeys } from '../inspector/EtcdKeys.tsx';
 import { useAnswer } from '../inspector/ask.ts';
+import { Button } from '../../design/Button.tsx';
+import panels from '../panels.module.css';
 import css from './etcd.module.css';
 
 interface Version {
@@ -21,15 +23,13 @@ export function KeyExplorer() {
   if (key === undefined)
     return (
       <>
-        <p className={css.soft}>{t('keys.about')}</p>
+        <p className={panels.soft}>{t('keys.about')}</p>
         <EtcdKeys onOpen={setKey} />
       </>
     );
   return (
     <>
-      <button type="button" className={css.back} onClick={() => setKey(undefined)}>
-        ‹ {t('keys.all')}
-      </button>
+      <Button onClick={() => setKey(undefined)}>‹ {t('keys.all')}</Button>
       <KeyHistory name={key} />
     </>
   );
@@ -79,7 +79,7 @@ function Difference({ before, after }: { readonly before: Version | undefined; r
   const parts = diffLines(text(before), text(after));
   return (
     <div
-      className={css.diff}
+      className={`${panels.code} ${css.diff}`}
       role="group"
       aria-label={
         before === undefined

@@ -9,6 +9,7 @@ import { useScene } from '../../store/scene-store.ts';
 import { select } from '../../store/view-store.ts';
 import { rankQuorum, type MemberState, type Quorum } from './quorum.ts';
 import { processLook } from '../../canvas/looks.ts';
+import panels from '../panels.module.css';
 import css from './etcd.module.css';
 
 const shownCells = 8;
@@ -22,7 +23,7 @@ export function Members() {
     [...processes.values()].find((process) => process.program === 'etcd' && process.state === 'running' && isOn(process.machine)),
   );
   const quorum = rankQuorum(processes.values(), isOn, membership, faults.values());
-  if (quorum.members.length === 0) return <p className={css.soft}>{t('none')}</p>;
+  if (quorum.members.length === 0) return <p className={panels.soft}>{t('none')}</p>;
   const last = Math.max(...quorum.members.map((each) => each.process?.raft?.lastIndex ?? 0));
   return (
     <>
@@ -32,7 +33,7 @@ export function Members() {
           <Member key={member.machine} member={member} leads={member.machine === quorum.leader} last={last} />
         ))}
       </ul>
-      <p className={css.soft}>{t('cells')}</p>
+      <p className={panels.soft}>{t('cells')}</p>
     </>
   );
 }

@@ -7,6 +7,7 @@ import { clock } from '../../i18n/format.ts';
 import { delayMessage, dropMessage } from '../../store/actions.ts';
 import { useRun } from '../../store/run-store.ts';
 import { session } from '../../store/session-client.ts';
+import panels from '../panels.module.css';
 import css from './etcd.module.css';
 
 const holdMs = 2000;
@@ -28,7 +29,7 @@ export function Messages() {
   const doTo = (work: Promise<unknown>) => void work.then(look);
   return (
     <>
-      <p className={css.soft}>{t('messages.about')}</p>
+      <p className={panels.soft}>{t('messages.about')}</p>
       <div className={css.row}>
         <Button kind="primary" onClick={next}>
           {t('messages.next')}
@@ -36,7 +37,7 @@ export function Messages() {
         {!playing && messages.length > 0 && <Button onClick={() => doTo(dropAll(messages))}>{t('messages.dropAll')}</Button>}
       </div>
       {playing || past ? (
-        <p className={css.soft}>{t(past ? 'messages.past' : 'messages.playing')}</p>
+        <p className={panels.soft}>{t(past ? 'messages.past' : 'messages.playing')}</p>
       ) : (
         <ul className={css.messages} aria-label={t('messages.label')}>
           {messages.map((message) => (
@@ -48,7 +49,7 @@ export function Messages() {
               hold={() => doTo(delayMessage(message, holdMs))}
             />
           ))}
-          {messages.length === 0 && <li className={css.soft}>{t('messages.none')}</li>}
+          {messages.length === 0 && <li className={panels.soft}>{t('messages.none')}</li>}
         </ul>
       )}
     </>
@@ -88,17 +89,19 @@ function Message({
         {t('messages.arrives', { ms: Math.max(0, Math.round((message.arriveMs - nowMs) * 100) / 100) })}
       </small>
       <div className={css.row}>
-        <button type="button" aria-expanded={body !== undefined} onClick={read}>
+        <Button aria-expanded={body !== undefined} onClick={read}>
           {t('messages.read')}
-        </button>
-        <button type="button" onClick={hold}>
-          {t('messages.hold', { seconds: holdMs / 1000 })}
-        </button>
-        <button type="button" data-danger="true" onClick={drop}>
+        </Button>
+        <Button onClick={hold}>{t('messages.hold', { seconds: holdMs / 1000 })}</Button>
+        <Button kind="danger" onClick={drop}>
           {t('messages.drop')}
-        </button>
+        </Button>
       </div>
-      {body !== undefined && <pre tabIndex={0}>{body}</pre>}
+      {body !== undefined && (
+        <pre className={panels.code} tabIndex={0}>
+          {body}
+        </pre>
+      )}
     </li>
   );
 }

@@ -8,17 +8,18 @@ import { session } from '../../store/session-client.ts';
 import type { LostWrites } from '../../../session/protocol.ts';
 import { LineToRun } from '../LineToRun.tsx';
 import { drillLines, snapshotFile } from './drill.ts';
+import panels from '../panels.module.css';
 import css from './etcd.module.css';
 
 export function Recovery() {
   const { t } = useTranslation('etcd');
   const machines = useScene((scene) => scene.machines);
   const lines = drillLines(machines.values());
-  if (lines === undefined) return <p className={css.soft}>{t('recovery.stackedOnly')}</p>;
+  if (lines === undefined) return <p className={panels.soft}>{t('recovery.stackedOnly')}</p>;
   const masters = [...machines.values()].filter((machine) => machine.role === 'master').map((machine) => machine.name);
   return (
     <>
-      <p className={css.soft}>{t('recovery.about', { machine: lines[0]?.machine ?? '' })}</p>
+      <p className={panels.soft}>{t('recovery.about', { machine: lines[0]?.machine ?? '' })}</p>
       <ol className={css.drill}>
         {lines.map(({ step, machine, line }, n) => (
           <li key={n} data-step={step}>
@@ -54,9 +55,9 @@ function Lost({ machine }: { readonly machine: string }) {
   return (
     <section aria-label={t('recovery.lostTitle')}>
       <Button onClick={look}>{t('recovery.what')}</Button>
-      {answer === 'none' ? <p className={css.soft}>{t('recovery.noSnapshot')}</p> : null}
+      {answer === 'none' ? <p className={panels.soft}>{t('recovery.noSnapshot')}</p> : null}
       {answer === undefined || answer === 'none' ? null : (
-        <p className={css.soft}>{t('recovery.lostCount', { count: writes.length, revision: answer.revision })}</p>
+        <p className={panels.soft}>{t('recovery.lostCount', { count: writes.length, revision: answer.revision })}</p>
       )}
       <ul data-lost className={css.lost}>
         {writes.slice(0, maxShown).map(({ key, what }) => (
@@ -65,7 +66,7 @@ function Lost({ machine }: { readonly machine: string }) {
           </li>
         ))}
       </ul>
-      {writes.length > maxShown ? <p className={css.soft}>{t('recovery.more', { count: writes.length - maxShown })}</p> : null}
+      {writes.length > maxShown ? <p className={panels.soft}>{t('recovery.more', { count: writes.length - maxShown })}</p> : null}
     </section>
   );
 }

@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useScene } from '../../store/scene-store.ts';
 import { useAnswer } from './ask.ts';
+import panels from '../panels.module.css';
 import css from './inspector.module.css';
 
 const maxNodes = 20;
@@ -34,7 +35,7 @@ export function Decisions({ pod }: { readonly pod?: string }) {
   const pods = [...new Set(list.map((each) => each.pod))].reverse();
   const wanted = pod ?? chosen ?? pods[0];
   const decision = list.findLast((each) => each.pod === wanted);
-  if (decision === undefined) return <p className={css.soft}>{t('inspector.noDecision')}</p>;
+  if (decision === undefined) return <p className={panels.soft}>{t('inspector.noDecision')}</p>;
   const rank = (node: string) => (node === decision.node ? Number.MAX_SAFE_INTEGER : (decision.totals[node] ?? -1));
   const nodes = [
     ...new Set([...Object.keys(decision.totals), ...Object.keys(decision.filters), ...(decision.node === '' ? [] : [decision.node])]),
@@ -42,14 +43,19 @@ export function Decisions({ pod }: { readonly pod?: string }) {
   return (
     <>
       {pod === undefined && (
-        <select className={css.select} aria-label={t('inspector.pod')} value={wanted} onChange={(event) => setChosen(event.target.value)}>
+        <select
+          className={panels.select}
+          aria-label={t('inspector.pod')}
+          value={wanted}
+          onChange={(event) => setChosen(event.target.value)}
+        >
           {pods.map((each) => (
             <option key={each}>{each}</option>
           ))}
         </select>
       )}
       {decision.message !== '' && <p>{decision.message}</p>}
-      <p className={css.soft}>{t('inspector.scoring')}</p>
+      <p className={panels.soft}>{t('inspector.scoring')}</p>
       <ul className={css.list} data-scores>
         {nodes.slice(0, maxNodes).map((node) => (
           <li key={node}>

@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { stringify } from 'yaml';
 import { useAnswer } from './ask.ts';
+import panels from '../panels.module.css';
 import css from './inspector.module.css';
 
 interface KeyAt {
@@ -74,7 +75,7 @@ export function EtcdKeys({ onOpen }: { readonly onOpen?: (key: string) => void }
               <small>{t('inspector.version', { version: each.version, revision: each.modRevision ?? each.revision ?? 0 })}</small>
             </button>
             {open === each.key && (
-              <pre className={css.code} tabIndex={0}>
+              <pre className={panels.code} tabIndex={0}>
                 {stringify(each.value, { version: '1.1' })}
               </pre>
             )}

@@ -18,7 +18,7 @@ export function Gaps({ uid }: { readonly uid?: string }) {
   const work = (missing: number) => t(missing > 0 ? 'add' : 'remove', { pods: Math.abs(missing) });
   return (
     <table className={css.gaps} data-gaps>
-      <caption className={css.soft}>{t('about')}</caption>
+      <caption className={panels.soft}>{t('about')}</caption>
       <thead>
         <tr>
           {(['object', 'wanted', 'present', 'work'] as const).map((column) => (

@@ -8,11 +8,12 @@ import { session } from '../../store/session-client.ts';
 import { useAnswer } from './ask.ts';
 import { reasonFor } from '../../../scene/reason.ts';
 import { useScene } from '../../store/scene-store.ts';
+import panels from '../panels.module.css';
 import css from './inspector.module.css';
 
 function Nothing() {
   const { t } = useTranslation('panels');
-  return <p className={css.soft}>{t('inspector.nothing')}</p>;
+  return <p className={panels.soft}>{t('inspector.nothing')}</p>;
 }
 
 interface ObjectProps {
@@ -33,7 +34,7 @@ export function ObjectYaml({ apiVersion, resource, namespace, name }: ObjectProp
   if (object === undefined || object === null) return <Nothing />;
   const { managedFields: _left, ...metadata } = object.metadata ?? {};
   return (
-    <pre className={css.code} tabIndex={0}>
+    <pre className={panels.code} tabIndex={0}>
       {stringify({ ...object, metadata }, { version: '1.1' })}
     </pre>
   );
@@ -102,7 +103,7 @@ export function Logs({ machine, process }: { readonly machine: string; readonly 
   });
   if (lines === undefined || !Array.isArray(lines) || lines.length === 0) return <Nothing />;
   return (
-    <pre className={css.code} tabIndex={0}>
+    <pre className={panels.code} tabIndex={0}>
       {lines
         .map((line) => (typeof line === 'string' ? line : (line.text ?? '')))
         .map((line) => (line.endsWith('\n') ? line : `${line}\n`))
@@ -123,7 +124,7 @@ export function Why({ of }: { readonly of: string }) {
         {reason}
       </p>
       <details hidden={!steps?.length}>
-        <summary className={css.soft}>{t('inspector.chain')}</summary>
+        <summary className={panels.soft}>{t('inspector.chain')}</summary>
         <ol className={css.why} data-why>
           {steps?.map((step) => (
             <li key={step.event}>
@@ -191,7 +192,7 @@ export function Rules({ machine, process }: { readonly machine: string; readonly
   const rules = useAnswer<{ readonly mode: string; readonly text: string }>({ query: 'view', machine, process, view: 'rules' });
   if (rules === undefined || rules === null) return <Nothing />;
   return (
-    <pre className={css.code} tabIndex={0}>
+    <pre className={panels.code} tabIndex={0}>
       {rules.text}
     </pre>
   );

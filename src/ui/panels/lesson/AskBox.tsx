@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Ask, StepProse } from '../../../lesson/lesson.ts';
 import { answer } from './lesson-store.ts';
-import css from './lesson.module.css';
+import css from './ask.module.css';
 import { Inlines, plainText } from './Prose.tsx';
 
 /** The id of the form. Its button stands in the card's footer, where it is always in view. */

@@ -52,7 +52,7 @@ export function StepCard({ lesson, prose }: { readonly lesson: Lesson; readonly 
           </div>
         )}
         {step === undefined && (
-          <p role="status" className={css.preparing}>
+          <p role="status" className={css.soft}>
             {t('preparing')}
           </p>
         )}

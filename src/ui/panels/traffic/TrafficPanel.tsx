@@ -76,7 +76,7 @@ export function TrafficPanel() {
       </form>
       <div className={css.list}>
         {running.length === 0 ? (
-          <p className={panels.hint}>{t('traffic.none')}</p>
+          <p className={panels.soft}>{t('traffic.none')}</p>
         ) : (
           running.map((one) => <Results key={one.id} traffic={one} />)
         )}
