@@ -121,6 +121,8 @@ export function Canvas({ quiet = false, clear = nothingCovered, scale = 1 }: Can
           y: Math.round(size.height / 2 - camera.y * camera.zoom),
         };
 
+  // React Flow also reports a plain click as the end of a move.
+  const hasMoved = useRef(false);
   const lasso = useRef(false);
   const onNodesChange = useCallback((changes: NodeChange<Node>[]) => {
     if (!lasso.current) return;
@@ -244,10 +246,15 @@ export function Canvas({ quiet = false, clear = nothingCovered, scale = 1 }: Can
             onSelectionEnd={() => {
               lasso.current = false;
             }}
-            onMoveEnd={(event, { x, y, zoom: near }) => {
+            onMove={(event) => {
+              hasMoved.current = event !== null;
+            }}
+            onMoveEnd={(_event, { x, y, zoom: near }) => {
+              if (!hasMoved.current) return;
+              hasMoved.current = false;
               // Rounded, so that a shared link is short.
               const middle = { x: Math.round((size.width / 2 - x) / near), y: Math.round((size.height / 2 - y) / near) };
-              if (event !== null) viewStore.setState({ camera: { ...middle, zoom: Number(near.toPrecision(3)) } });
+              viewStore.setState({ camera: { ...middle, zoom: Number(near.toPrecision(3)) } });
             }}
             minZoom={0.12}
             maxZoom={layout.cells.length > 0 ? 20 : 3}
