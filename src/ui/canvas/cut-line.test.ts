@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { cutOff, type Placed } from './cut-line.ts';
+import { cutOff } from './cut-line.ts';
 
-const box = (name: string, x: number, y: number): Placed => ({ name, x, y, w: 10, h: 10 });
+const box = (name: string, x: number, y: number) => ({ name, x, y, w: 10, h: 10 });
 const row = [box('m1', 0, 0), box('m2', 20, 0), box('m3', 40, 0)];
 
 describe('a line across the picture', () => {
