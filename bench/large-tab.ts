@@ -18,8 +18,10 @@ export async function measureLargeTab(): Promise<Record<string, number>> {
     page.on('pageerror', ({ message }) => void page.close({ reason: message }));
     const began = performance.now();
     await page.goto(`${url}?nodes=${nodes}`);
+    await page.locator('[data-run="live"]').waitFor({ state: 'attached' });
+    const tab1000NodesUsableMs = performance.now() - began;
     await page.locator(`[aria-label="w${nodes}-k8s: Ready"]`).waitFor();
-    const up = { tab1000NodesUpMs: performance.now() - began, tab1000NodesUpCpuMs: (await tabUsage(browser)).cpuMs };
+    const up = { tab1000NodesUsableMs, tab1000NodesUpMs: performance.now() - began, tab1000NodesUpCpuMs: (await tabUsage(browser)).cpuMs };
     await page.locator('[data-choice="play"]').click();
     const pods = nodes * podsPerNode;
     if (pods > 0) await rollOut(page, pods);

@@ -60,7 +60,7 @@ export const measurements: readonly Measurement[] = [
   {
     name: 'tab',
     what: '1,000 nodes in Chromium, a rollout on them (BENCH_PODS_PER_NODE, default 1), then panning',
-    figures: ['UpMs', 'UpCpuMs', 'FramesPerSecond', 'CpuMsPerFrame', 'Pods', 'Megabytes'].map((each) => `tab1000Nodes${each}`),
+    figures: ['UsableMs', 'UpMs', 'UpCpuMs', 'FramesPerSecond', 'CpuMsPerFrame', 'Pods', 'Megabytes'].map((each) => `tab1000Nodes${each}`),
     measure: measureLargeTab,
   },
   {

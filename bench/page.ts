@@ -18,11 +18,13 @@ export async function measurePage(): Promise<Record<string, number>> {
       [weakProcessor, 'Weak'],
     ] as const) {
       const storyBlockMs = await firstMinute(await open(browser, url, slowdown));
-      const { blockMs, readyMs, paintsPerSecond } = await rollout(await open(browser, `${url}?nodes=${nodes}`, slowdown));
+      // The time is the best of three, as in Node, with which it is compared. Blocks and paints are the worst of the three.
+      const runs = [];
+      while (runs.length < (slowdown === 1 ? 3 : 1)) runs.push(await rollout(await open(browser, `${url}?nodes=${nodes}`, slowdown)));
       figures[`firstMinuteBlock${ending}Ms`] = storyBlockMs;
-      figures[`longestMainThreadBlock${ending}Ms`] = Math.max(storyBlockMs, blockMs);
-      figures[`page1000Ready${ending}Ms`] = readyMs;
-      figures[`paintsPerSecond${ending}`] = paintsPerSecond;
+      figures[`longestMainThreadBlock${ending}Ms`] = Math.max(storyBlockMs, ...runs.map((run) => run.blockMs));
+      figures[`page1000Ready${ending}Ms`] = Math.min(...runs.map((run) => run.readyMs));
+      figures[`paintsPerSecond${ending}`] = Math.min(...runs.map((run) => run.paintsPerSecond));
     }
     return figures;
   } finally {
@@ -44,8 +46,10 @@ async function open(browser: Browser, url: string, slowdown: number): Promise<Pa
 async function firstMinute(page: Page): Promise<number> {
   await watchBlocks(page);
   await page.locator('[data-choice="apply"]').click();
-  while ((await page.locator('[data-story-end]').count()) === 0) {
+  for (let presses = 0; ; presses++) {
     await page.waitForTimeout(600);
+    if ((await page.locator('[data-story-end]').count()) > 0) break;
+    if (presses === 100) throw new Error('the story did not end');
     await page.keyboard.press('ArrowRight');
   }
   const blocks = await page.evaluate(() => (window as unknown as Seen).blocks);

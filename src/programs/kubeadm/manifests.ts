@@ -90,6 +90,7 @@ function etcd(cluster: ClusterPlan, machine: MachineIdentity, plan: EtcdPlan): C
       '--peer-client-cert-auth=true',
       `--peer-key-file=${pki}/etcd/peer.key`,
       `--peer-trusted-ca-file=${pki}/etcd/ca.crt`,
+      ...(cluster.podRouter === undefined ? [] : [`--quota-backend-bytes=${8 * 1024 ** 3}`]),
       '--snapshot-count=10000',
       `--trusted-ca-file=${pki}/etcd/ca.crt`,
     ],

@@ -47,16 +47,21 @@ export function TopBar({ compact = false }: { readonly compact?: boolean }) {
   );
 }
 
+/** With more workers, the bar also says how many are Ready. */
+const maxCountedByEye = 60;
+
 /** "1 master, 3 workers", as they are drawn. */
 function Place() {
   const { t } = useTranslation('page');
   const masters = useScene((scene) => [...scene.machines.values()].filter(({ role }) => role === 'master').length);
   const workers = useScene((scene) => [...scene.machines.values()].filter(({ role }) => role === 'worker').length);
+  const ready = useScene(({ machines, nodes }) => [...nodes.values()].filter((node) => node.ready === 'True' && machines.get(node.machine)?.role === 'worker').length);
   if (masters === 0) return null;
   return (
     <span className={css.place}>
       {t('place.masters', { count: masters })}
       {workers > 0 && `, ${t('place.workers', { count: workers })}`}
+      {workers > maxCountedByEye && ready < workers && ` (${t('place.ready', { ready })})`}
     </span>
   );
 }

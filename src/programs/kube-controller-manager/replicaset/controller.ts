@@ -94,7 +94,8 @@ function start(context: ControllerContext, flavour: ReplicatedKind): void {
 
   function* reconcile(key: string): Task<void> {
     const { replicas = 0, terminatingReplicas = 0 } = sets.get(key)?.status ?? {};
-    yield* context.workOn(replicas + terminatingReplicas);
+    // A sync creates at most 500 pods, so a longer pause would slow down a large rollout.
+    yield* context.workOn(Math.min(replicas + terminatingReplicas, 5000));
     const set = sets.get(key);
     if (set === undefined) {
       expectations.forget(key);

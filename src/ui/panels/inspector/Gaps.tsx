@@ -11,15 +11,14 @@ const maxRows = 40;
 /** With `uid`, shows only that object and the objects that it owns. */
 export function Gaps({ uid }: { readonly uid?: string }) {
   const { t } = useTranslation('about', { keyPrefix: 'gaps' });
-  const objects = useScene((scene) => scene.objects);
-  const pods = useScene((scene) => scene.pods);
+  const { objects, pods } = useScene((scene) => scene);
   const gaps = computeGaps([...objects.values()], pods.values()).filter(
     ({ object }) => uid === undefined || object.uid === uid || object.owner?.uid === uid,
   );
   const work = (missing: number) => t(missing > 0 ? 'add' : 'remove', { pods: Math.abs(missing) });
   return (
     <table className={css.gaps} data-gaps>
-      <caption className={css.soft}>{t('about')}</caption>
+      <caption className={panels.soft}>{t('about')}</caption>
       <thead>
         <tr>
           {(['object', 'wanted', 'present', 'work'] as const).map((column) => (
