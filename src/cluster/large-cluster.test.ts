@@ -32,7 +32,8 @@ it('workers join in waves, and get their policies from Typha', () => {
   expect(readyWorkers()).toBe(20);
   pass(6);
   expect(readyWorkers()).toBe(101);
-  for (const pod of ['w7', 'w50', 'w101']) sh(`kubectl run ${pod} --image=nginx:1.27 --port=80 --overrides='{"spec":{"nodeName":"${pod}-k8s"}}'`);
+  for (const pod of ['w7', 'w50', 'w101'])
+    sh(`kubectl run ${pod} --image=nginx:1.27 --port=80 --overrides='{"spec":{"nodeName":"${pod}-k8s"}}'`);
   const spec = { podSelector: {}, ingress: [{ from: [{ podSelector: { matchLabels: { role: 'friend' } } }] }] };
   const policy = { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'friends' }, spec };
   sh(`echo '${JSON.stringify(policy)}' | kubectl apply -f -`);

@@ -14,7 +14,8 @@ const nameShare = 0.34;
 const grounds: Readonly<Record<NodeState, string>> = { ready: 'raised', notReady: 'bad', off: 'text-soft', noNode: 'line' };
 
 /** Every node that joins is NotReady until its network plugin runs. That is no failure. */
-const waitsForNetwork = (node: NodeRecord | undefined): boolean => node?.conditions.some(({ message }) => message.includes('NetworkPluginNotReady')) === true;
+const waitsForNetwork = (node: NodeRecord | undefined): boolean =>
+  node?.conditions.some(({ message }) => message.includes('NetworkPluginNotReady')) === true;
 
 /** The area of a cell's pods, and a grid of squares with room for `slots`. */
 export function cellGrid({ x, y, w, h }: Rect, slots: number): { readonly area: Rect; readonly grid: PodGrid } {
@@ -57,7 +58,8 @@ export function paintCells(paint: CanvasRenderingContext2D, cells: readonly Mach
     if (machine === undefined || x > view.width || y > view.height || x + w < 0 || y + h < 0) continue;
     const node = scene.nodes.get(box.name);
     const state = nodeState(machine, node);
-    const isInDoubt = state === 'ready' ? sideOf(scene.faults.values(), box.name) === 'small' : state === 'notReady' && waitsForNetwork(node);
+    const isInDoubt =
+      state === 'ready' ? sideOf(scene.faults.values(), box.name) === 'small' : state === 'notReady' && waitsForNetwork(node);
     const ground = isInDoubt ? 'warn' : grounds[state];
     fill('line-strong', rect);
     fill(ground, { x: x + 1, y: y + 1, w: w - 2, h: h - 2 });

@@ -55,7 +55,10 @@ function Place() {
   const { t } = useTranslation('page');
   const masters = useScene((scene) => [...scene.machines.values()].filter(({ role }) => role === 'master').length);
   const workers = useScene((scene) => [...scene.machines.values()].filter(({ role }) => role === 'worker').length);
-  const ready = useScene(({ machines, nodes }) => [...nodes.values()].filter((node) => node.ready === 'True' && machines.get(node.machine)?.role === 'worker').length);
+  const ready = useScene(
+    ({ machines, nodes }) =>
+      [...nodes.values()].filter((node) => node.ready === 'True' && machines.get(node.machine)?.role === 'worker').length,
+  );
   if (masters === 0) return null;
   return (
     <span className={css.place}>
