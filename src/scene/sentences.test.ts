@@ -21,7 +21,10 @@ describe.each(['en', 'ko'])('the sentences in %s', (language) => {
   it('use only what they are given', () => {
     for (const [key, text] of Object.entries(texts)) {
       const used = [...text.matchAll(/\{\{(\w+)\}\}/g)].map((match) => match[1] as string);
-      expect(declared.get(key.replace(/_(one|other)$/, '')), key).toEqual(expect.arrayContaining(used));
+      // The page gives `runtime` to every text.
+      expect(declared.get(key.replace(/_(one|other)$/, '')), key).toEqual(
+        expect.arrayContaining(used.filter((name) => name !== 'runtime')),
+      );
     }
   });
 
