@@ -212,6 +212,8 @@ export class RestStore {
 
   /** Prefers the watch cache. Only etcd can say that the object does not exist. */
   private *readBase(target: Target): Task<WriteBase> {
+    // Upstream has no cache for Events. Ours is filled only when somebody lists or watches them: a pod makes five.
+    if (isShortLived(target.resource.declaration.storagePrefix)) return yield* this.readEtcd(target);
     const cache = this.watchCaches.cache(target.resource.declaration.storagePrefix);
     const object = cache.ready ? cache.get(storageKey(target)) : undefined;
     return object === undefined ? yield* this.readEtcd(target) : { object, isFromEtcd: false };
