@@ -26,7 +26,7 @@ import {
   nodeFiles,
   controlPlaneFiles,
   etcdFiles,
-  proxyConf,
+  unitKubeconfig,
   proxyKubeconfigPath,
 } from './machine-files.ts';
 import { createTopology, type ClusterShape, type PresetName, type PresetOptions } from './presets/presets.ts';
@@ -234,8 +234,8 @@ function roleOptions(context: Context, plan: MachinePlan): MachineOptions {
           ],
           files: {
             ...files,
-            [proxyKubeconfigPath]: proxyConf(context),
-            [typhaKubeconfigPath]: proxyConf(context, 'system:serviceaccount:kube-system:calico-node'),
+            [proxyKubeconfigPath]: unitKubeconfig(context, 'system:kube-proxy'),
+            [typhaKubeconfigPath]: unitKubeconfig(context, 'system:serviceaccount:kube-system:calico-node'),
           },
         };
       return { ...common, files: { ...files, [edgeConfigPath]: edgeConfig(context.topology) } };

@@ -162,11 +162,12 @@ export function nodeFiles({ topology, plan, signer }: Context, machine: MachineP
       cniVersion: '1.0.0',
       plugins: [{ type: 'calico', ipam: { type: 'host-local' }, podCidrFromNode: true }],
     });
-  if (hasNetworkUnits(topology)) files[proxyKubeconfigPath] = proxyConf({ topology, plan, signer });
+  if (hasNetworkUnits(topology)) files[proxyKubeconfigPath] = unitKubeconfig({ plan, signer }, 'system:kube-proxy');
   return { ...files, ...preloadedImages(machine, topology) };
 }
 
-export function proxyConf({ plan, signer }: Pick<Context, 'topology' | 'plan' | 'signer'>, user = 'system:kube-proxy'): string {
+/** A kubeconfig with a client certificate, for a program that runs as a unit instead of a pod. */
+export function unitKubeconfig({ plan, signer }: Pick<Context, 'plan' | 'signer'>, user: string): string {
   const identity = issueLeaf(signer, 'ca', { commonName: user, organizations: [], usages: ['client auth'] });
   return kubeconfigFile({ server: `https://${plan.endpoint}`, ca: signer.authorities.ca.certificate, user, identity });
 }
