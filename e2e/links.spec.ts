@@ -1,7 +1,8 @@
 // A link is the exact moment.
 import { execFileSync } from 'node:child_process';
 import { expect, test } from './page.ts';
-import { encodeLink, type LinkedRun } from '../src/session/link.ts';
+import { encodeLink } from '../src/session/encode-link.ts';
+import type { LinkedRun } from '../src/session/link.ts';
 import { newRun } from '../src/session/opening.ts';
 
 test('a shared link opens the same run at the same moment', async ({ terrarium, browser, baseURL }) => {

@@ -56,6 +56,8 @@ export interface NodeRecord {
   readonly name: string;
   readonly machine: string;
   readonly ready: 'True' | 'False' | 'Unknown';
+  /** NotReady because no network plugin runs yet, as on every node that joins. */
+  readonly waitsForNetwork: boolean;
   readonly unschedulable: boolean;
   readonly taints: readonly string[];
   readonly conditions: readonly { readonly type: string; readonly status: string; readonly reason: string; readonly message: string }[];

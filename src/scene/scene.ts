@@ -335,6 +335,7 @@ function isPermanent(event: TraceEvent, type: string, root: EventId): boolean {
     case 'kubelet.probe':
       return (event.data as { readonly changed?: boolean }).changed === true;
     case 'apiserver.stored':
+    case 'apiserver.watch-sent':
       return !/^\/registry\/(leases|events|masterleases)\//.test((event.data as { readonly key?: string }).key ?? '');
     case 'kubelet.sync':
     case 'scheduler.queued':

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { decodeLink, encodeLink, type LinkedRun } from './link.ts';
+import { encodeLink } from './encode-link.ts';
+import { decodeLink, type LinkedRun } from './link.ts';
 
 const linked: LinkedRun = {
   run: {

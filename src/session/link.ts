@@ -1,9 +1,9 @@
-// Encodes a run for a link: the user's settings, inputs and shown moment, as base64url of deflated JSON. Link contents are untrusted and
+// Reads a run from a link: the user's settings, inputs and shown moment, as base64url of deflated JSON. Link contents are untrusted and
 // are validated before use.
 import { maxPageNodes } from './opening.ts';
-import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
+import { inflateSync, strFromU8 } from 'fflate';
 import * as v from 'valibot';
-import { decodeBase64Bytes, encodeBase64Bytes } from '../api/meta/base64.ts';
+import { decodeBase64Bytes } from '../api/meta/base64.ts';
 import { definedFields } from '../api/meta/defined-fields.ts';
 import { createTopology, type ClusterShape } from '../cluster/presets/presets.ts';
 import { presetNames, protocolVersion, type Run, proxyModes, runtimeNames } from './protocol.ts';
@@ -95,12 +95,6 @@ const linkSchema = v.strictObject({
   language: v.optional(v.picklist(['en', 'ko'])),
   story: v.optional(v.strictObject({ root: positive, step: positive })),
 });
-
-/** Returns the text that follows `#run=`. */
-export function encodeLink(linked: LinkedRun): string {
-  const bytes = deflateSync(strToU8(JSON.stringify(linked)), { level: 9 });
-  return encodeBase64Bytes(Array.from(bytes)).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
-}
 
 export function decodeLink(link: string): { readonly value?: LinkedRun; readonly problems: readonly LinkProblem[] } {
   const problem = (key: LinkProblem['key'], message: string, params: LinkProblem['params'] = {}) => ({

@@ -1,7 +1,8 @@
 // The chosen kube-proxy mode and container runtime survive a link and reach the nodes.
 import { expect, it } from 'vitest';
 import { laptopOf } from '../cluster/testing/laptop.ts';
-import { decodeLink, encodeLink } from './link.ts';
+import { encodeLink } from './encode-link.ts';
+import { decodeLink } from './link.ts';
 import { openCluster } from './open-cluster.ts';
 import { protocolVersion, type Run } from './protocol.ts';
 

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { simulate } from '../cluster/simulate.ts';
-import { decodeLink, encodeLink } from './link.ts';
+import { encodeLink } from './encode-link.ts';
+import { decodeLink } from './link.ts';
 import { openCluster } from './open-cluster.ts';
 import { RecordedRun } from './recorded-run.ts';
 import { simulatedRun } from './simulated-run.ts';

@@ -103,7 +103,6 @@ void Promise.all([texts, started]).finally(async () => {
   if (root !== null) startTransition(() => createRoot(root).render(page));
   if (isOrdinary) followLessonLinks();
   // Type faces come last: the system's serve until then.
-  const load = () => void import('./design/fonts.ts');
-  if ('requestIdleCallback' in window) requestIdleCallback(load, { timeout: 2500 });
-  else setTimeout(load, 800);
+  await firstPaint;
+  void import('./design/fonts.ts');
 });

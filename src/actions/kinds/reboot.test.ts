@@ -1,6 +1,7 @@
 // A fault that exists only in its own file reaches the cluster, the timeline and a shared link.
 import { expect, it } from 'vitest';
-import { decodeLink, encodeLink } from '../../session/link.ts';
+import { encodeLink } from '../../session/encode-link.ts';
+import { decodeLink } from '../../session/link.ts';
 import { LiveRun } from '../../session/live-run.ts';
 import { openCluster } from '../../session/open-cluster.ts';
 import { protocolVersion } from '../../session/protocol.ts';

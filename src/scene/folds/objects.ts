@@ -49,6 +49,7 @@ export function nodeRecord(
     name,
     machine: name,
     ready: ready === 'True' || ready === 'Unknown' ? ready : 'False',
+    waitsForNetwork: conditions.some(({ message }) => message?.includes('NetworkPluginNotReady') === true),
     unschedulable: node.spec?.unschedulable === true,
     taints: (node.spec?.taints ?? []).map(
       (taint) => `${taint.key}${taint.value === undefined || taint.value === '' ? '' : `=${taint.value}`}:${taint.effect}`,

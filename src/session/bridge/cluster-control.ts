@@ -2,7 +2,8 @@
 // (docs/testing.md).
 import * as v from 'valibot';
 import { formatDuration, parseDuration } from '../../api/meta/time.ts';
-import { decodeLink, encodeLink } from '../link.ts';
+import { encodeLink } from '../encode-link.ts';
+import { decodeLink } from '../link.ts';
 import type { Command } from '../protocol.ts';
 import { RefusedCommand, type RecordedRun } from '../recorded-run.ts';
 import type { RunResult } from './library/index.ts';

@@ -10,7 +10,7 @@ import { presetNames, type PresetName } from '../../cluster/presets/presets.ts';
 import { shrinkFaults } from '../../cluster/shrink.ts';
 import { simulate, type SimulationOptions, type SimulationResult } from '../../cluster/simulate.ts';
 import { plantedBugs } from '../../cluster/planted/planted-bugs.ts';
-import { encodeLink } from '../link.ts';
+import { encodeLink } from '../encode-link.ts';
 import { simulatedRun } from '../simulated-run.ts';
 
 interface Job {

@@ -4,7 +4,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { encodeLink } from '../link.ts';
+import { encodeLink } from '../encode-link.ts';
 import { LiveRun } from '../live-run.ts';
 import { openCluster } from '../open-cluster.ts';
 import { protocolVersion } from '../protocol.ts';

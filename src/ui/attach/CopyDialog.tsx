@@ -2,7 +2,8 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { copyableNamespaces, copyCluster, copyLimits, type Copy } from '../../attach/copy.ts';
-import { decodeLink, encodeLink } from '../../session/link.ts';
+import { encodeLink } from '../../session/encode-link.ts';
+import { decodeLink } from '../../session/link.ts';
 import { Button } from '../design/Button.tsx';
 import { DialogFrame } from '../design/DialogFrame.tsx';
 import metricsServer from '../panels/editor/examples/metrics-server.yaml?raw';

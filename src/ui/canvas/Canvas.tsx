@@ -85,7 +85,7 @@ export function Canvas({ quiet = false, clear = nothingCovered, scale = 1 }: Can
   };
   const { layout, zoom, turnTo } = useLayout(room, scale);
   const past = useRun((run) => run.past);
-  const isTold = useStory((state) => state.told !== undefined);
+  const isRewound = useStory((state) => past && state.told === undefined);
   const isSlowed = useLesson(holdsTime);
   const menu = useView((view) => view.menu);
   const camera = useView((view) => view.camera);
@@ -158,7 +158,7 @@ export function Canvas({ quiet = false, clear = nothingCovered, scale = 1 }: Can
       <div
         ref={wrapper}
         className={css.canvas}
-        data-past={past && !isTold && !isSlowed}
+        data-past={isRewound && !isSlowed}
         role="application"
         aria-label={t('canvas.label')}
         aria-roledescription={t('canvas.hint')}

@@ -38,7 +38,7 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
   const isCutOff = side === 'small';
   const isChosen = useView((view) => view.chosenMachines.includes(name) || view.selected === `machine:${name}`);
   const light = useMachineLight(name);
-  const isGrown = useStory(isAboutEtcd);
+  const isGrown = useStory((story) => machine?.role !== 'worker' && layout.etcd.members > 1 && isAboutEtcd(story));
   const shown = useShown((all) => all);
   // The providers' clusters have no Calico.
   const isCloud = useScene((scene) => scene.machines.has('cloud-api'));
@@ -114,7 +114,7 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
       {onControlPlane &&
         !isClosed &&
         parts.map((part) => {
-          const rect = partRect(box, part, isGrown && members > 1, hasEtcd);
+          const rect = partRect(box, part, isGrown, hasEtcd);
           return (
             rect !== undefined && (
               <PartTile

@@ -2,11 +2,10 @@
 import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { scene, useScene } from '../store/scene-store.ts';
-import { useStory } from '../store/story-store.ts';
 import { useView } from '../store/view-store.ts';
 import type { MachineBox } from './layout.ts';
 import { useGraphLayout } from './layout-context.ts';
-import { litMachines } from './light.ts';
+import { useLitMachines } from './light.ts';
 import { nodeState, type NodeState } from './looks.ts';
 import { cellGrid, detailedHeight } from './paint-cells.ts';
 import { slotAt, slotsOf } from './pod-grid.ts';
@@ -23,8 +22,7 @@ export const NodeCells = memo(function NodeCells() {
       .map((machine) => (machine === undefined ? 'noNode' : nodeState(machine, nodes.get(machine.name))))
       .join(' '),
   ).split(' ') as NodeState[];
-  const lit = useStory((story) => story.lit);
-  const spoken = useScene((state) => (lit === undefined ? '' : [...litMachines(lit, state)].join(' ')));
+  const spoken = useLitMachines((names) => names.join(' '));
   const marked = new Set([...spoken.split(' '), ...useView((view) => view.chosenMachines)]);
   const selected = useView((view) => view.selected);
   const zoom = useView((view) => view.camera?.zoom ?? 1);

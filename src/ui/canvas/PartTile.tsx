@@ -7,7 +7,7 @@ import { partThing } from '../../scene/story/story.ts';
 import type { RaftRecord } from '../../scene/records.ts';
 import { Pictogram } from '../design/pictograms.tsx';
 import { useScene, type SceneState } from '../store/scene-store.ts';
-import { useLight, useStory } from '../store/story-store.ts';
+import { useStory } from '../store/story-store.ts';
 import { useView } from '../store/view-store.ts';
 import type { agents, Face, Part, Rect } from './layout.ts';
 import { useIsOnWay } from './light.ts';
@@ -19,9 +19,10 @@ function usePart(machine: string, program: string, on: boolean) {
   const process = useScene((scene) => chipProcess(scene.processesByMachine.get(machine), program));
   const id = `process:${machine}/${process?.name ?? program}`;
   const isChosen = useView((view) => view.selected === id);
-  const light = useLight(partThing(machine, program));
+  // The style sheet dims the others, so they need not render when a story begins.
+  const isLit = useStory(({ lit }) => lit?.has(partThing(machine, program)) === true);
   const isOnWay = useIsOnWay(machine, program);
-  return { process, id, isChosen, light: isOnWay ? 'lit' : light, look: processLook(process, on) };
+  return { process, id, isChosen, light: isLit || isOnWay ? 'lit' : undefined, look: processLook(process, on) };
 }
 
 /** Whether the machine is cut off and its etcd member knows no leader. */

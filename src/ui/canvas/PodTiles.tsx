@@ -108,6 +108,7 @@ const PodTile = memo(function PodTile({ pod, x, y, w, h, mode, isLost }: TilePro
       data-short={h < 60}
       data-mark={pod.mark}
       data-node={pod.node}
+      data-lost={isLost}
       data-hollow={isLost || !isFilled}
       data-light={own === 'dim' && machine === 'lit' ? undefined : own}
       data-chosen={selected === pod.id || isOfSelected || isOnWay}

@@ -1,23 +1,30 @@
 // Highlights the things that a story's step mentions and dims the rest.
+import { useSyncExternalStore } from 'react';
 import type { Letter, Thing } from '../../scene/story/story.ts';
-import { useScene, type SceneState } from '../store/scene-store.ts';
-import { useStory, type StoryState } from '../store/story-store.ts';
+import { scene } from '../store/scene-store.ts';
+import { storyStore, useLight, type StoryState } from '../store/story-store.ts';
 import { useView } from '../store/view-store.ts';
 
 const machineOfThing = (thing: Thing): string => /^(?:machine|part):([^/]+)/.exec(thing)?.[1] ?? '';
 
-/** The machines that hold something lit. */
-export function litMachines(lit: ReadonlySet<Thing>, scene: SceneState): ReadonlySet<string> {
-  return new Set([...lit].map((thing) => scene.podsByThing.get(thing)?.node ?? machineOfThing(thing)));
+function onStepOrScene(changed: () => void): () => void {
+  const stops = [storyStore.subscribe(changed), scene.store.subscribe(changed)];
+  return () => stops.forEach((stop) => stop());
+}
+
+/** Selects from the machines that hold something lit. The component renders only when the selected value changes, not at every step. */
+export function useLitMachines<T extends string | boolean>(select: (machines: readonly string[]) => T): T {
+  return useSyncExternalStore(onStepOrScene, () => {
+    const { lit = [] } = storyStore.getState();
+    return select([...lit].map((thing) => scene.store.getState().podsByThing.get(thing)?.node ?? machineOfThing(thing)));
+  });
 }
 
 /** `dim`: a story is told and speaks of nothing on this machine. */
 export function useMachineLight(machine: string): 'lit' | 'holds' | 'dim' | undefined {
-  const lit = useStory((story) => story.lit);
-  const holds = useScene((scene) => lit !== undefined && litMachines(lit, scene).has(machine));
-  if (lit === undefined) return undefined;
-  if (lit.has(`machine:${machine}`)) return 'lit';
-  return holds ? 'holds' : 'dim';
+  const own = useLight(`machine:${machine}`);
+  const holds = useLitMachines((machines) => machines.includes(machine));
+  return own === 'dim' && holds ? 'holds' : own;
 }
 
 /** Whether the packet that the inspector follows passes this program or pod. A static pod is named after its program and machine. */

@@ -1,5 +1,4 @@
 // Paints the workers of a large cluster as cells. From afar a cell shows its state and a bar of its pods; from near, its name and each pod.
-import type { NodeRecord } from '../../scene/records.ts';
 import { shortMachine } from '../../scene/story/names.ts';
 import type { SceneState } from '../store/scene-store.ts';
 import type { MachineBox, Rect } from './layout.ts';
@@ -12,10 +11,6 @@ export const detailedHeight = 40;
 /** The share of a cell's height that its name takes. */
 const nameShare = 0.34;
 const grounds: Readonly<Record<NodeState, string>> = { ready: 'raised', notReady: 'bad', off: 'text-soft', noNode: 'line' };
-
-/** Every node that joins is NotReady until its network plugin runs. That is no failure. */
-const waitsForNetwork = (node: NodeRecord | undefined): boolean =>
-  node?.conditions.some(({ message }) => message.includes('NetworkPluginNotReady')) === true;
 
 /** The area of a cell's pods, and a grid of squares with room for `slots`. */
 export function cellGrid({ x, y, w, h }: Rect, slots: number): { readonly area: Rect; readonly grid: PodGrid } {
@@ -59,7 +54,7 @@ export function paintCells(paint: CanvasRenderingContext2D, cells: readonly Mach
     const node = scene.nodes.get(box.name);
     const state = nodeState(machine, node);
     const isInDoubt =
-      state === 'ready' ? sideOf(scene.faults.values(), box.name) === 'small' : state === 'notReady' && waitsForNetwork(node);
+      state === 'ready' ? sideOf(scene.faults.values(), box.name) === 'small' : state === 'notReady' && node?.waitsForNetwork === true;
     const ground = isInDoubt ? 'warn' : grounds[state];
     fill('line-strong', rect);
     fill(ground, { x: x + 1, y: y + 1, w: w - 2, h: h - 2 });

@@ -1,20 +1,17 @@
 // Chooses the optional machines to show: external ones that are active, and on a phone the relevant ones.
 import { useMemo, useState } from 'react';
-import type { Thing } from '../../scene/story/story.ts';
 import { useLesson } from '../panels/lesson/lesson-state.ts';
 import { useScene } from '../store/scene-store.ts';
-import { useStory } from '../store/story-store.ts';
 import { parseThing, useView } from '../store/view-store.ts';
 import type { Wish } from './layout.ts';
-import { litMachines } from './light.ts';
+import { useLitMachines } from './light.ts';
 import { useShown } from './shown.ts';
 import { cloudBalancer, isSystem } from './looks.ts';
 
-const nobody: ReadonlySet<Thing> = new Set();
+const isOptional = (role: string | undefined): boolean => role === 'registry' || role === 'traffic' || role === 'cloud';
 
 /** `turnTo` brings a machine to the front of a phone, until something else is spoken of or chosen. */
 export function useWish(isPhone: boolean): { readonly wish: Wish; readonly turnTo: (machine: string) => void } {
-  const lit = useStory((story) => story.lit) ?? nobody;
   const machines = useScene((scene) => scene.machines);
   const faults = useScene((scene) => scene.faults);
   const sends = useScene((scene) => [...scene.traffic.values()].some((one) => one.ratePerSecond > 0));
@@ -24,7 +21,7 @@ export function useWish(isPhone: boolean): { readonly wish: Wish; readonly turnT
   const selected = useView((view) => (view.selected === undefined ? '' : parseThing(view.selected).machine));
   const chosenPod = useScene((scene) => scene.pods.get(`pod:${selected}`)?.node ?? '');
   const way = useView((view) => view.way);
-  const spoken = useScene((scene) => [...litMachines(lit, scene)].join(' '));
+  const spoken = useLitMachines((names) => [...new Set(names)].filter((name) => isPhone || isOptional(machines.get(name)?.role)).join(' '));
   // If nothing else matters, a phone shows the first node that runs one of the reader's pods.
   const busy = useScene((scene) =>
     isPhone ? [...scene.machines.keys()].find((name) => scene.podsByNode.get(name)?.some((pod) => !isSystem(pod))) : undefined,
@@ -36,7 +33,7 @@ export function useWish(isPhone: boolean): { readonly wish: Wish; readonly turnT
   const named = [...spoken.split(' '), selected, chosenPod, ...way.map((place) => place.machine), ...needed].filter((name) => name !== '');
   const outside = [...machines.values()]
     .filter(({ name, role, on }) => {
-      if (role !== 'registry' && role !== 'traffic' && role !== 'cloud') return false;
+      if (!isOptional(role)) return false;
       const isHurt = !on || [...faults.values()].some(({ rule }) => rule.from.includes(name) && rule.from.length < 3);
       return showAll || isHurt || (role === 'traffic' && sends) || (name === cloudBalancer && isBalanced) || named.includes(name);
     })

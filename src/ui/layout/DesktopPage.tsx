@@ -44,7 +44,7 @@ export function DesktopPage() {
   const width = useSyncExternalStore(onResize, () => window.innerWidth);
   const height = useSyncExternalStore(onResize, () => window.innerHeight);
   const drawerHeight = Math.round(height * 0.31);
-  const belowPicture = isProjector ? toolsHeight : subtitleHeight;
+  const belowPicture = isProjector ? toolsHeight + 12 : subtitleHeight;
   const clear = {
     left: folded ? 16 : cardWidth,
     top,

@@ -1,11 +1,12 @@
 // The time bar: play and pause, clock, marks, skip, speed and undo. Only undo changes the cluster.
-import { useMemo } from 'react';
+import { memo, useMemo } from 'react';
 import { Pause, Play } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { memoizeByIdentity } from '../../api/meta/memoize.ts';
 import type { Moment } from '../../session/protocol.ts';
 import { Button } from '../design/Button.tsx';
 import { clock, speedText } from '../i18n/format.ts';
-import { useSay } from '../i18n/say.ts';
+import { say } from '../i18n/say.ts';
 import { setSpeed, speeds, togglePlay } from '../player/controls.ts';
 import { useRun } from '../store/run-store.ts';
 import { session } from '../store/session-client.ts';
@@ -81,14 +82,17 @@ function Speed() {
 }
 
 const maxMarks = 40;
+const describeMark = ({ atMs, sentence }: Moment): string => `${clock(atMs).slice(0, -4)} ${say(sentence)}`;
 
-function Track() {
-  const say = useSay();
+const Track = memo(function Track() {
+  const { language } = useTranslation().i18n;
   const run = useRun((state) => state.run);
   const moments = useRun((state) => state.moments);
   const endSeconds = useRun((state) => Math.ceil(state.endMs / 1000));
   // Mark the user's inputs and the later failures and recoveries, but not the cluster's startup.
   const marks = useMemo(() => worthAMark(moments), [moments]);
+  // eslint-disable-next-line react-hooks/exhaustive-deps -- `say` reads the language.
+  const textOf = useMemo(() => memoizeByIdentity(describeMark), [language]);
   const axis = useMemo(
     () =>
       axisFor(
@@ -103,7 +107,7 @@ function Track() {
       <Progress axis={axis} />
       <Scrubber axis={axis} />
       {marks.map((moment) => {
-        const text = `${clock(moment.atMs).slice(0, -4)} ${say(moment.sentence)}`;
+        const text = textOf(moment);
         return (
           <button
             key={moment.id}
@@ -120,7 +124,7 @@ function Track() {
       })}
     </div>
   );
-}
+});
 
 function Progress({ axis }: { readonly axis: Axis }) {
   const part = useRun((state) => Math.round(axis.toPart(state.nowMs) * 1000) / 10);

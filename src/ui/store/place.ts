@@ -31,7 +31,7 @@ export async function keepPlace(): Promise<void> {
     if (inputs === 0 && ownCluster === undefined) return forgetPlace();
     const { told } = storyStore.getState();
     const run = await session.query<Run>({ query: 'run' });
-    const { encodeLink } = await loadLinks();
+    const { encodeLink } = await import('../../session/encode-link.ts');
     const place = JSON.stringify({
       link: encodeLink({ run, momentMs: endMs }),
       ownLink: ownCluster && encodeLink({ run: ownCluster.run, momentMs: ownCluster.atMs }),

@@ -1,4 +1,5 @@
 // The card of the current story: its command, its beats with the terms that they introduce, and the repair of its fault.
+import { memo, useState } from 'react';
 import { Check } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { ShownStory } from '../../session/protocol.ts';
@@ -8,7 +9,6 @@ import { takeOffer } from '../store/actions.ts';
 import css from './story.module.css';
 
 export function StoryCard({ told }: { readonly told: ShownStory }) {
-  const { t } = useTranslation('page');
   const say = useSay();
   const { story, isAtEnd } = told;
   const { remedy } = story;
@@ -39,22 +39,26 @@ export function StoryCard({ told }: { readonly told: ShownStory }) {
           {say(remedy.label)}
         </Button>
       )}
-      {isAtEnd && story.rest.length > 0 && (
-        <details className={css.rest}>
-          <summary>{t('story.rest', { count: story.rest.length })}</summary>
-          <ol>
-            {story.rest.map((hop) => (
-              <li key={hop.event}>{say(hop.sentence)}</li>
-            ))}
-          </ol>
-        </details>
-      )}
+      {isAtEnd && story.rest.length > 0 && <OtherEvents hops={story.rest} />}
     </div>
   );
 }
 
+/** There may be hundreds, so they are put into words only when opened. */
+function OtherEvents({ hops }: { readonly hops: ShownStory['story']['rest'] }) {
+  const { t } = useTranslation('page');
+  const say = useSay();
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <details className={css.rest} onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary>{t('story.rest', { count: hops.length })}</summary>
+      <ol>{isOpen && hops.map((hop) => <li key={hop.event}>{say(hop.sentence)}</li>)}</ol>
+    </details>
+  );
+}
+
 /** The current beat explains its terms to newcomers, e.g. pod or etcd. An earlier one does so on a press. */
-function Beat({ beat, state }: { readonly beat: string; readonly state: string }) {
+const Beat = memo(function Beat({ beat, state }: { readonly beat: string; readonly state: string }) {
   const say = useSay();
   const title = say({ key: `beat.${beat}`, params: {} });
   const key = `about.${beat}`;
@@ -66,7 +70,7 @@ function Beat({ beat, state }: { readonly beat: string; readonly state: string }
       <p>{about}</p>
     </details>
   );
-}
+});
 
 function stateOf(beat: number, current: number): 'done' | 'now' | 'later' {
   if (beat === current) return 'now';

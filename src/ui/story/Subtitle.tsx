@@ -75,7 +75,7 @@ function Step({ told }: { readonly told: ShownStory }) {
     }
     const timer = setTimeout(nextStep, readingMs(text));
     return () => clearTimeout(timer);
-  }, [playsOn, isSearching, isAtEnd, text]);
+  }, [playsOn, isSearching, isAtEnd, text, story.steps.length]);
 
   const position = [t('story.part', { part: story.beats.indexOf(step?.beat ?? '') + 1, parts: story.beats.length })];
   if (sinceMs >= 1000) position.push(t(sinceMs >= longWaitMs ? 'story.skipped' : 'story.after', { span: span(sinceMs) }));

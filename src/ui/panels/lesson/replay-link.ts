@@ -2,7 +2,8 @@
 import i18next from 'i18next';
 import * as v from 'valibot';
 import { milestoneKinds } from '../../../lesson/on-call.ts';
-import { decodeLink, encodeLink } from '../../../session/link.ts';
+import { encodeLink } from '../../../session/encode-link.ts';
+import { decodeLink } from '../../../session/link.ts';
 import type { Run } from '../../../session/protocol.ts';
 import { showProblem } from '../../store/notices.ts';
 import { session } from '../../store/session-client.ts';

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { diffSeries, valueAt, type Difference } from '../../../scene/series.ts';
-import { encodeLink } from '../../../session/link.ts';
+import { encodeLink } from '../../../session/encode-link.ts';
 import type { Run } from '../../../session/protocol.ts';
 import { clock } from '../../i18n/format.ts';
 import { pageUrl } from '../../store/address.ts';

@@ -1,6 +1,6 @@
 // One of two compared runs: an embedded page that shows the moment chosen on their common time axis.
 import { useEffect, useMemo, useRef } from 'react';
-import { encodeLink } from '../../../session/link.ts';
+import { encodeLink } from '../../../session/encode-link.ts';
 import type { Run } from '../../../session/protocol.ts';
 import { useStarted } from '../../embed/use-started.ts';
 import { pageUrl } from '../../store/address.ts';

@@ -2,7 +2,8 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { definedFields } from '../../../api/meta/defined-fields.ts';
-import { decodeLink, encodeLink } from '../../../session/link.ts';
+import { encodeLink } from '../../../session/encode-link.ts';
+import { decodeLink } from '../../../session/link.ts';
 import type { Run } from '../../../session/protocol.ts';
 import { DialogFrame } from '../../design/DialogFrame.tsx';
 import { DialogTabs } from '../../design/DialogTabs.tsx';

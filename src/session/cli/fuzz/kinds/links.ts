@@ -1,6 +1,7 @@
 // Fuzzes links with accidental and deliberate corruption. An accepted link must open and play.
 import { openCluster } from '../../../open-cluster.ts';
-import { decodeLink, encodeLink, type LinkedRun } from '../../../link.ts';
+import { encodeLink } from '../../../encode-link.ts';
+import { decodeLink, type LinkedRun } from '../../../link.ts';
 import { presetNames, type FromSession } from '../../../protocol.ts';
 import { Session } from '../../../session.ts';
 import { chance, pick, spoil, spoilText, type Json } from '../nasty.ts';

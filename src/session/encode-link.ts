@@ -1,0 +1,10 @@
+// Writes the links that link.ts reads. It stands alone because the page saves its place often, and the reader loads every preset.
+import { deflateSync, strToU8 } from 'fflate';
+import { encodeBase64Bytes } from '../api/meta/base64.ts';
+import type { LinkedRun } from './link.ts';
+
+/** Returns the text that follows `#run=`. */
+export function encodeLink(linked: LinkedRun): string {
+  const bytes = deflateSync(strToU8(JSON.stringify(linked)), { level: 9 });
+  return encodeBase64Bytes(Array.from(bytes)).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
+}
