@@ -1,4 +1,5 @@
 // All that a program may touch. Programs receive a Host and nothing else of the world; root daemons receive a PrivilegedHost.
+import type { Proc, Signal } from './proc.ts';
 import type { Task, TaskHandle, Wait } from './task.ts';
 import type { Network, Transport } from './network-api.ts';
 import type { Disk } from './disk-api.ts';
@@ -37,6 +38,7 @@ export interface Host {
   readonly tasks: Tasks;
   readonly trace: Trace;
   readonly signals: Signals;
+  readonly proc: Proc;
   readonly output: Output;
   readonly input: Input;
   /** CPU and memory use, reported by the program itself. */
@@ -184,7 +186,7 @@ export interface Usage {
   memoryBytes: number;
 }
 
-export type Signal = 'SIGKILL' | 'SIGTERM' | 'SIGSTOP' | 'SIGCONT';
+export type { Signal };
 
 export interface SpawnOptions {
   /** Which program, by `Program.name`. */
@@ -208,6 +210,8 @@ export interface SpawnOptions {
   }[];
   /** Makes everything outside the mounts read-only. */
   readonly readOnlyRoot?: boolean;
+  /** Processes with the same value see only each other. Default: the machine's namespace. */
+  readonly pidNamespace?: string | undefined;
   /** See `Signals.isInit`. */
   readonly isInit?: boolean;
   /** Default root. */

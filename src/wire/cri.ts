@@ -56,7 +56,7 @@ export interface ContainerConfig {
   /** Capability NET_ADMIN: on the host's network it may change routes and addresses. */
   readonly isNetworkAdmin?: boolean;
   /** The container is in the PID namespace of its pod or node, so its process is not PID 1. */
-  readonly sharesPids?: boolean;
+  readonly sharesPids?: 'pod' | 'node';
   /** The pod's settings. Absent ones default to the image's. */
   readonly runAsUser?: number;
   readonly runAsGroup?: number;

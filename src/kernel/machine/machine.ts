@@ -39,7 +39,7 @@ export class SimMachine implements Machine, RoutedMachine {
   bootId = 0;
   private readonly init: Units;
   private readonly firstBootMs: number;
-  private readonly table = new Map<number, SimProcess>();
+  readonly table = new Map<number, SimProcess>();
   /** The process names in use. */
   private readonly names = new Set<string>();
   private readonly incarnations = new Map<string, number>();

@@ -22,6 +22,7 @@ import type {
 } from '../host.ts';
 import { SimLatch, SimMailbox } from '../mailbox.ts';
 import { pickDefined } from '../pick-defined.ts';
+import type { Proc, VisibleProcess } from '../proc.ts';
 import { createRandom } from '../random.ts';
 import type { Task, TaskHandle, Wait } from '../task.ts';
 import { DiskView } from './disk-view.ts';
@@ -44,6 +45,7 @@ export function hostOf(process: SimProcess, incarnation: number): PrivilegedHost
     tasks: new ProcessTasks(process),
     trace: new ProcessTrace(process),
     signals: new ProcessSignals(process),
+    proc: new ProcessProc(process),
     output: new ProcessOutput(process),
     input: new ProcessInput(process),
     usage: process.usage,
@@ -56,7 +58,7 @@ const root = { uid: 0, gid: 0, groups: [] };
 
 /** The options that a child inherits from its parent. */
 function inheritedOptions(parent: SpawnOptions): Omit<SpawnOptions, 'program'> {
-  return pickDefined(parent, ['namespace', 'hostname', 'root', 'mounts', 'readOnlyRoot', 'user', 'privileged']);
+  return pickDefined(parent, ['namespace', 'pidNamespace', 'hostname', 'root', 'mounts', 'readOnlyRoot', 'user', 'privileged']);
 }
 
 abstract class Part {
@@ -156,6 +158,48 @@ class ProcessSignals extends Part implements Signals {
   }
   catchTerminate(): Latch {
     return (this.process.terminate ??= new SimLatch(this.process.runner));
+  }
+}
+
+class ProcessProc extends Part implements Proc {
+  get pid(): number {
+    return this.numberOf(this.process.pid, this.members());
+  }
+  hardware() {
+    const { cores, memoryBytes, table } = this.process.machine;
+    return { cores, memoryBytes, usedBytes: [...table.values()].reduce((sum, { usage }) => sum + usage.memoryBytes, 0) };
+  }
+  processes(): readonly VisibleProcess[] {
+    const members = this.members();
+    return members.map((member) => {
+      const pid = this.numberOf(member.pid, members);
+      const { uid } = member.host.user;
+      return {
+        pid,
+        parentPid: this.numberOf(member.parentPid, members),
+        uid,
+        command: member.host.argv0,
+        args: member.options.args ?? [],
+        isFrozen: member.frozen,
+        cpuMs: member.usage.cpuMs,
+        signal: (signal) => {
+          if (![0, uid].includes(this.process.host.user.uid)) return false;
+          if (pid !== 1 || (signal !== 'SIGKILL' && signal !== 'SIGSTOP')) member.signal(signal);
+          return true;
+        },
+      };
+    });
+  }
+  private members(): readonly SimProcess[] {
+    const { pidNamespace } = this.process.options;
+    return [...this.process.machine.table.values()].filter(
+      ({ options }) => pidNamespace === undefined || options.pidNamespace === pidNamespace,
+    );
+  }
+  private numberOf(machinePid: number, members: readonly SimProcess[]): number {
+    if (this.process.options.pidNamespace === undefined) return machinePid;
+    if (members[0]?.pid === machinePid) return 1;
+    return members.some(({ pid }) => pid === machinePid) ? machinePid : 0;
   }
 }
 

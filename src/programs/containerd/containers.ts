@@ -156,7 +156,7 @@ export class Containers {
       ...definedFields({ argv0: record.argv0 }),
       name: sandbox.config.hostNetwork ? record.config.metadata.name : `${record.config.metadata.name}/${sandbox.config.metadata.name}`,
       ...computeProcessSpec(record, sandbox),
-      isInit: record.config.sharesPids !== true,
+      isInit: record.config.sharesPids === undefined,
       ...definedFields({
         privileged: record.config.isNetworkAdmin === true && sandbox.config.hostNetwork ? true : undefined,
         input: live.input,

@@ -55,6 +55,7 @@ export class Sandboxes {
       host.disk.write(`${sandboxFolder(id)}/proc-sys/${name.replaceAll('.', '/')}`, `${value}\n`);
     const pause = host.os.spawn({
       program: 'pause',
+      pidNamespace: id,
       name: `pause/${config.metadata.name}`,
       hostname: config.hostname,
       root: `${sandboxFolder(id)}/rootfs`,

@@ -120,7 +120,7 @@ export function makeContainerConfig(
       stdinOnce: container.stdinOnce,
       privileged: container.securityContext?.privileged,
       isNetworkAdmin: container.securityContext?.capabilities?.add?.includes('NET_ADMIN'),
-      sharesPids: pod.spec.shareProcessNamespace || pod.spec.hostPID,
+      sharesPids: sharedPids(pod),
     }),
     ...securityOf(pod, container),
     ...definedFields({
@@ -165,4 +165,9 @@ function securityOf(pod: Pod, container: Container): Partial<ContainerConfig> {
     readonlyRootfs: own.readOnlyRootFilesystem || undefined,
     noNewPrivs: own.allowPrivilegeEscalation === false || undefined,
   });
+}
+
+function sharedPids({ spec }: Pod): 'pod' | 'node' | undefined {
+  if (spec.hostPID === true) return 'node';
+  return spec.shareProcessNamespace === true ? 'pod' : undefined;
 }

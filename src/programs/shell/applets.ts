@@ -8,6 +8,7 @@ import { crictl } from './coreutils/crictl.ts';
 import { journalctl } from './coreutils/journalctl.ts';
 import { networkTools } from './coreutils/network-tools.ts';
 import { socketTools } from './coreutils/socket-tools.ts';
+import { processTools } from './coreutils/process-tools.ts';
 import { routingTools } from './coreutils/routing-tools.ts';
 import { systemTools } from './coreutils/system-tools.ts';
 import { systemctl } from './coreutils/systemctl.ts';
@@ -24,6 +25,7 @@ export const coreutils: readonly Program[] = [
   ...archiveTools,
   ...textTools,
   ...systemTools,
+  ...processTools,
   systemctl,
   ...aptTools,
   ...networkTools,

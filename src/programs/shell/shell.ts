@@ -78,7 +78,7 @@ export class Shell {
       case '#':
         return String(this.args.length);
       case '$':
-        return String(this.host.pid);
+        return String(this.host.proc.pid);
       case '!':
         return this.lastPid === 0 ? undefined : String(this.lastPid);
       case '@':

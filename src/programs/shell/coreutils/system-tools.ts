@@ -1,7 +1,7 @@
-// sleep date hostname env ps uname whoami id uptime free watch clear sync nproc which-like odds and ends
+// Small system tools: sleep, date, hostname, env, uname, uptime, watch and others.
 import { ascending } from '../../../api/meta/order.ts';
 import { civilTime, months, weekdays } from '../../../api/meta/time.ts';
-import type { Host, Program, Signal } from '../../../kernel/host.ts';
+import type { Host, Program } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { ownPrefix } from '../../images/image-facts.ts';
 import { runProgram } from '../launch.ts';
@@ -112,41 +112,9 @@ function* runOther(host: Host, words: readonly string[], out?: (text: string) =>
   });
 }
 
-const ps = simple('ps', (host) => {
-  const os = osOf(host);
-  if (os === undefined) {
-    host.output.write(`PID   USER     TIME  COMMAND\n    1 root      0:00 ${host.process}\n`);
-    return 0;
-  }
-  const seconds = (ms: number): string => `${Math.floor(ms / 60_000)}:${String(Math.floor(ms / 1000) % 60).padStart(2, '0')}`;
-  host.output.write('    PID    PPID STATE    TIME COMMAND\n');
-  for (const each of os.processes()) {
-    if (each.state === 'exited') continue;
-    const used = os.process(each.pid)?.usage.cpuMs ?? 0;
-    const stateLetter = each.state === 'frozen' ? 'T' : 'S';
-    const argumentText = each.args.length > 0 ? ` ${each.args.join(' ')}` : '';
-    host.output.write(
-      `${String(each.pid).padStart(7)} ${String(each.parentPid).padStart(7)} ${stateLetter}     ` +
-        `${seconds(used).padStart(7)} ${each.argv0 ?? each.program.replace(/^images\//, '')}${argumentText}\n`,
-    );
-  }
-  return 0;
-});
-
 const uname = simple('uname', (host, args) => {
   const text = unameText(host, args);
   host.output.write(`${text}\n`);
-  return 0;
-});
-
-const free = simple('free', (host, args) => {
-  const os = osOf(host);
-  const total = os?.memoryBytes ?? 0;
-  const used = (os?.processes() ?? []).reduce((sum, { pid }) => sum + (os?.process(pid)?.usage.memoryBytes ?? 0), 0);
-  const { flags } = getopt(args, '');
-  const unit = flags.has('m') || flags.has('h') ? 1 << 20 : 1024;
-  const cells = [total, used, Math.max(0, total - used)].map((bytes) => `${Math.floor(bytes / unit)}${flags.has('h') ? 'Mi' : ''}`);
-  host.output.write(`              total        used        free\nMem:   ${cells.map((cell) => cell.padStart(12)).join('')}\n`);
   return 0;
 });
 
@@ -203,28 +171,12 @@ const words = (name: string, text: (host: Host) => string): Program =>
     return 0;
   });
 
-/** `pkill -KILL -x kubelet`: a signal to every process of this name. */
-const pkill = simple('pkill', (host, args) => {
-  const os = osOf(host);
-  const names: Readonly<Record<string, Signal>> = { KILL: 'SIGKILL', 9: 'SIGKILL', STOP: 'SIGSTOP', CONT: 'SIGCONT' };
-  const signal = args.map((arg) => names[arg.replace(/^-(SIG)?/, '')]).find((each) => each !== undefined) ?? 'SIGTERM';
-  const name = args.find((arg) => !arg.startsWith('-')) ?? '';
-  const isExact = args.includes('-x');
-  const found = (os?.processes() ?? []).filter(({ program, state, pid }) => {
-    return state !== 'exited' && pid !== host.pid && (isExact ? program === name : name !== '' && program.includes(name));
-  });
-  for (const { pid } of found) os?.process(pid)?.signal(signal);
-  return found.length > 0 ? 0 : 1;
-});
-
 export const systemTools: readonly Program[] = [
   sleep,
   date,
   hostname,
   env,
-  ps,
   uname,
-  free,
   watch,
   timeout,
   time,
@@ -275,7 +227,6 @@ export const systemTools: readonly Program[] = [
     host.output.write(`${result}\n`);
     return result === '' || result === '0' ? 1 : 0;
   }),
-  words('nproc', (host) => String(osOf(host)?.cores ?? 1)),
   words(
     'uptime',
     (host) =>
@@ -289,7 +240,6 @@ export const systemTools: readonly Program[] = [
     for (const path of ['/', ...disk.mountPoints]) yield* disk.sync(path);
     return 0;
   }),
-  pkill,
   simple('printenv', (host, args) => {
     if (args.length === 0) printEnvironment(host, host.env);
     let code = 0;

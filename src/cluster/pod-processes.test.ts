@@ -1,0 +1,44 @@
+// What the processes of a pod see of each other and of their node.
+import { beforeAll, expect, it } from 'vitest';
+import { createCluster } from './create-cluster.ts';
+import { laptopOf } from './testing/laptop.ts';
+
+const { sh, ask, pass, apply } = laptopOf(createCluster('default', { seed: 1 }).world);
+const restarts = (pod: string) => sh(`sleep 5; kubectl get pod ${pod} -o jsonpath='{.status.containerStatuses[*].restartCount}'`);
+
+beforeAll(() => {
+  pass(40);
+  const containers = [
+    { name: 'shell', image: 'busybox', command: ['sleep', '9999'], securityContext: { runAsUser: 1000 } },
+    { name: 'web', image: 'nginx' },
+  ];
+  for (const [name, more] of Object.entries({ apart: {}, shared: { shareProcessNamespace: true }, host: { hostPID: true } }))
+    apply(JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec: { containers, ...more } }));
+  sh('kubectl wait --for=condition=Ready pods --all');
+});
+
+it('ps shows the container, the pod or the node', () => {
+  const ps = (pod: string) => sh(`kubectl exec ${pod} -c shell -- ps`);
+  expect(ps('apart')).toMatch(/^ +1 +0 1000 .* sleep 9999$/m);
+  expect(ps('apart')).not.toMatch(/nginx|pause/);
+  expect(ps('shared')).toMatch(/^ +1 .*pause$[^]*nginx/m);
+  expect(ps('shared')).not.toContain('kubelet');
+  expect(ps('host')).toContain('kubelet');
+});
+
+it('PID 1 gets only the signals that it handles', () => {
+  sh('kubectl exec apart -c web -- kill -9 1; kubectl exec apart -c web -- kill -0 1; kubectl exec apart -c shell -- kill 1');
+  expect(restarts('apart')).toBe('0 0');
+  ask('kubectl exec apart -c web -- kill 1');
+  expect(restarts('apart')).toBe('0 1');
+});
+
+it('root may signal another container of a shared namespace, and another user may not', () => {
+  expect(ask(`kubectl exec shared -c shell -- sh -c 'kill $(pidof nginx)'`)).toContain('Operation not permitted');
+  sh('kubectl exec shared -c web -- pkill sleep');
+  expect(restarts('shared')).toBe('1 0');
+});
+
+it('free and nproc report the node', () => {
+  expect(sh(`kubectl exec apart -c shell -- sh -c 'nproc; free -m'`)).toMatch(/^4\n.*\nMem: +8192 /);
+});

@@ -1,0 +1,26 @@
+// What /proc shows to a process, privileged or not.
+
+export type Signal = 'SIGKILL' | 'SIGTERM' | 'SIGSTOP' | 'SIGCONT';
+
+export interface VisibleProcess {
+  /** The first process of a container's PID namespace is 1. All others keep the number that they have on the machine. */
+  readonly pid: number;
+  /** 0 if the parent is outside the namespace. */
+  readonly parentPid: number;
+  readonly uid: number;
+  readonly command: string;
+  readonly args: readonly string[];
+  readonly isFrozen: boolean;
+  readonly cpuMs: number;
+  /** Returns false if the caller's user may not signal it. As in pid_namespaces(7), PID 1 ignores SIGKILL and SIGSTOP from inside. */
+  signal(signal: Signal): boolean;
+}
+
+export interface Proc {
+  /** The caller's own number in its namespace. */
+  readonly pid: number;
+  /** The whole machine's, whatever limits a container has. */
+  hardware(): { readonly cores: number; readonly memoryBytes: number; readonly usedBytes: number };
+  /** Those in the caller's PID namespace, oldest first. The machine's namespace sees all. */
+  processes(): readonly VisibleProcess[];
+}
