@@ -92,6 +92,31 @@ test.describe('by hand', () => {
     await expect(page.locator('[data-step="predict"]')).toBeVisible();
   });
 
+  test('a reload keeps the work inside a step, and the step can still start again', async ({ terrarium }) => {
+    const { page } = terrarium;
+    await terrarium.open('#lesson=declare');
+    await page.locator('[data-option]').first().click();
+    await taken(page, 'declare').locator('[data-next]').click();
+    const deleteAndReload = async (count: number) => {
+      await page.locator('[data-step="delete"]').waitFor();
+      await terrarium.type(`kubectl delete $(kubectl get pods -o name | head -${count})`);
+      await page.waitForFunction((text) => localStorage.getItem('terrarium.lessons')?.includes(text), `head -${count}`);
+      await page.reload();
+      await terrarium.panel('terminal');
+      await expect(terrarium.terminal).toContainText('deleted', { timeout: 30_000 });
+      await terrarium.picture();
+    };
+    await deleteAndReload(1);
+    await page.locator('[data-restart-step]').click();
+    await page.waitForFunction(() => localStorage.getItem('terrarium.lessons')?.includes('head -1') === false);
+    await deleteAndReload(2);
+    await expect(page.locator('[data-seen]')).toBeVisible({ timeout: 30_000 });
+    // The new pods are there at once now. Only the judge's memory says that they are new.
+    await page.waitForFunction(() => localStorage.getItem('terrarium.lessons')?.includes('"green"'));
+    await page.reload();
+    await expect(page.locator('[data-seen]')).toBeVisible({ timeout: 30_000 });
+  });
+
   test('a cluster that was wrecked in an earlier step is put back, and the last screen has a live cluster', async ({ terrarium }) => {
     const { page } = terrarium;
     await terrarium.open('?lesson=rollout&step=2');

@@ -20,6 +20,7 @@ steps:
       - {id: waiting, pods: {selector: app=web, node: none, count: 1}, for: 1s}
     hints:
       - {after: 40s, id: h1}
+      - {after: 50s, id: h2}
     solution: [{freeze: m-k8s/kube-scheduler}, {run: kubectl scale deployment web --replicas=3}, {wait: 5s}]
   - id: scheduler-back
     checks:
@@ -36,6 +37,7 @@ steps:
       - {id: asked, object: {kind: Deployment, namespace: default, name: web, summary: 3/5}, while: frozen, for: 3s}
     hints:
       - {after: 40s, id: h1}
+      - {after: 50s, id: h2}
     solution: [{freeze: m-k8s/kube-controller-manager}, {run: kubectl scale deployment web --replicas=5}, {wait: 6s}]
   - id: controllers-back
     checks:

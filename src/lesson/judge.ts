@@ -55,6 +55,13 @@ interface Tracked {
   isBroken: boolean;
 }
 
+/** What the judge has seen of the present step, as JSON. Together with the recorded run it resumes the step in its middle. */
+export interface StepMemory {
+  readonly startedMs: number;
+  readonly podsAtStart: readonly string[];
+  readonly tracked: readonly (readonly [id: string, Tracked])[];
+}
+
 /** One learner's way through one lesson. */
 export class LessonRun {
   readonly lesson: Lesson;
@@ -89,6 +96,19 @@ export class LessonRun {
   /** Virtual time at which the last of the step's met goals became true. */
   get metSinceMs(): number {
     return Math.max(this.startedMs, ...[...this.tracked.values()].map(({ trueSinceMs = 0 }) => trueSinceMs));
+  }
+
+  get memory(): StepMemory {
+    const tracked = [...this.tracked].map(([id, each]) => [id, { ...each }] as const);
+    return { startedMs: this.startedMs, podsAtStart: [...this.podsAtStart], tracked };
+  }
+
+  /** `view` shows the run at the moment when `memory` was read. */
+  resume(memory: StepMemory, view: LessonView): void {
+    this.begin(view);
+    this.startedMs = memory.startedMs;
+    this.podsAtStart = new Set(memory.podsAtStart);
+    for (const [id, each] of memory.tracked) this.tracked.set(id, { ...each });
   }
 
   answer(values: readonly string[]): void {

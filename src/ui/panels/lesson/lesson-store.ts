@@ -19,7 +19,7 @@ import { continueHelp, hintsOf, longestWaitMs, showMe, stopHelp } from './help.t
 import { awaitCluster, lastEntryId, view } from './lesson-cluster.ts';
 import { atRest, lessonStore, setProgress } from './lesson-state.ts';
 import { importLibrary, type Library } from './library.ts';
-import type { Attempt, SavedStep } from './progress.ts';
+import type { Attempt, SavedStep, StepWork } from './progress.ts';
 
 export { lessonStore, useLesson } from './lesson-state.ts';
 
@@ -30,6 +30,8 @@ const prepareSpeed = 30;
 let judge: LessonRun | undefined;
 /** The start of the present step, to come back to. */
 let saved: SavedStep | undefined;
+/** Tells whether anything has changed since `saveWork` last saved. */
+let savedSummary = '';
 let obstaclesAtStart: readonly Obstacle[] = [];
 let inputsAtStart = 0;
 let stepBeganReal = 0;
@@ -87,7 +89,12 @@ export async function continueLesson(id: string): Promise<void> {
   const step = lesson.steps.findIndex((each) => each.id === left.stepId);
   if (step !== left.place.step) return openLesson(lesson, left.attempt, { ...left.place, step: Math.max(0, step) });
   enter(lesson, left.attempt);
-  goBackTo(lesson, left);
+  const { work, ...start } = left;
+  if (work === undefined || start.run === undefined) return goBackTo(lesson, start);
+  saved = start;
+  lessonStore.setState({ stepIndex: step });
+  const run = { ...start.run, inputs: start.run.inputs.concat(work.inputs) };
+  stops.push(awaitCluster(run, work.atMs, () => begin(new LessonRun(lesson, start.place), work)));
 }
 
 /** Continues the lesson that was open before a reload; false when there was none. */
@@ -164,7 +171,7 @@ storyStore.subscribe(({ offered }) => {
 
 // ------------------------------------------------------------ from step to step
 
-function begin(lessonRun: LessonRun): void {
+function begin(lessonRun: LessonRun, work?: StepWork): void {
   rest();
   judge = lessonRun;
   lessonStore.setState({ phase: 'running' });
@@ -183,28 +190,30 @@ function begin(lessonRun: LessonRun): void {
       lessonStore.setState({ isElsewhere, printedBefore: lastEntryId(), stepStartedMs: Math.min(view.nowMs, lessonRun.stepStartedMs) });
     }),
   );
-  beginStep();
+  if (work !== undefined) lessonRun.resume(work.memory, view);
+  beginStep(work);
 }
 
-function beginStep(): void {
+function beginStep(work?: StepWork): void {
   const step = judge?.step;
   if (judge === undefined || step === undefined) return;
   stopHelp();
   stepBeganReal = Date.now();
+  savedSummary = '';
   outage = new OutageLog();
   const index = judge.place.step;
   const present = withSetupAt(judge.lesson, index);
-  obstaclesAtStart = findObstacles(present, view);
+  obstaclesAtStart = work?.obstaclesAtStart ?? findObstacles(present, view);
   needsRebuild ||= unwantedObstacles(present, index, obstaclesAtStart, obstaclesAtStart).length > 0;
-  inputsAtStart = runStore.getState().inputs;
-  lessonStore.setState({ ...atRest, stepIndex: index, stepStartedMs: view.nowMs, printedBefore: lastEntryId() });
+  inputsAtStart = runStore.getState().inputs - (work?.inputs.length ?? 0);
+  lessonStore.setState({ ...atRest, stepIndex: index, stepStartedMs: work?.memory.startedMs ?? view.nowMs, printedBefore: lastEntryId() });
   showWhatIsNeeded(judge.lesson, step);
   session.control({ control: 'speed', speed: step.speed ?? 1 });
   session.control({ control: 'play' });
   lookAgain();
   if (index < (lessonStore.getState().rebuildsTo ?? 0)) return void solveStep(judge, step);
   lessonStore.setState({ rebuildsTo: undefined });
-  void save(judge, step.id);
+  if (work === undefined) void save(judge, step.id);
 }
 
 /** One step of a rebuild. If its solution fails, the learner takes over there. */
@@ -232,6 +241,22 @@ async function save(lessonRun: LessonRun, stepId: string): Promise<void> {
   const inputs = run.inputs.slice(0, count);
   saved = { place, stepId, attempt, run: { ...run, inputs }, atMs: Math.max(shownMs, inputs.at(-1)?.atMs ?? 0) };
   if (!isForeign) setProgress({ current: lesson.id, last: lesson.id, left: { ...progress.left, [lesson.id]: saved } });
+}
+
+/** Saves the step's progress after each action of the learner, and whenever a goal changes its colour. */
+async function saveWork(lessonRun: LessonRun, { step, checks, answered }: StepState): Promise<void> {
+  const start = saved;
+  const summary = [step.id, runStore.getState().inputs, answered, ...checks.map(({ state }) => state)].join();
+  if (summary === savedSummary || start?.stepId !== step.id) return;
+  savedSummary = summary;
+  const { lesson, place, memory } = lessonRun;
+  const shownMs = view.nowMs;
+  const run = await session.query<Run | undefined>({ query: 'run' });
+  const { attempt, isForeign, progress } = lessonStore.getState();
+  if (run === undefined || isForeign || judge !== lessonRun || lessonRun.step !== step) return;
+  const inputs = run.inputs.slice(inputsAtStart);
+  const work = { inputs, atMs: Math.max(shownMs, run.inputs.at(-1)?.atMs ?? 0), memory, obstaclesAtStart };
+  setProgress({ current: lesson.id, last: lesson.id, left: { ...progress.left, [lesson.id]: { ...start, place, attempt, work } } });
 }
 
 function openFile(lesson: Lesson, name: string): void {
@@ -272,7 +297,8 @@ function lookAgain(): void {
   if (!isSame(step, before.step)) lessonStore.setState({ step, guess: judge.guess(step.done) });
   if (step.done && before.step?.done !== true) {
     if (step.step.pause) standStill(step.step);
-    if (isOutage) {
+    // After a reload the outage may have been solved already.
+    if (isOutage && (before.step !== undefined || before.attempt.milestones === undefined)) {
       const milestones = outage.milestones(view, judge.stepStartedMs, judge.metSinceMs);
       lessonStore.setState({ attempt: { ...before.attempt, milestones } });
     }
@@ -289,6 +315,7 @@ function lookAgain(): void {
   const isWaiting = hasChanged || step.step.solution.every((action) => action.do === 'wait');
   const canSkip = !step.done && obstacles.length === 0 && isWaiting && longestWaitMs(step.step) >= longWaitMs;
   if (canSkip !== before.canSkip || hasActed !== before.hasActed) lessonStore.setState({ canSkip, hasActed });
+  void saveWork(judge, step);
   continueHelp();
 }
 

@@ -1,6 +1,7 @@
 // Course progress, saved between visits (never in an embed): lessons that are done, and where others were left, with the recorded run that
 // brings the cluster back to exactly that moment.
-import type { Place } from '../../../lesson/judge.ts';
+import type { Place, StepMemory } from '../../../lesson/judge.ts';
+import type { Obstacle } from '../../../lesson/obstacles.ts';
 import type { Milestone } from '../../../lesson/on-call.ts';
 import type { Run } from '../../../session/protocol.ts';
 import { embedOptions } from '../../embed/options.ts';
@@ -26,6 +27,14 @@ export interface SavedStep {
   /** Missing if the place came from a link: the earlier steps' solutions then rebuild the cluster. */
   readonly run?: Run;
   readonly atMs?: number;
+  readonly work?: StepWork;
+}
+/** What the learner has done since the step began. */
+export interface StepWork {
+  readonly inputs: Run['inputs'];
+  readonly atMs: number;
+  readonly memory: StepMemory;
+  readonly obstaclesAtStart: readonly Obstacle[];
 }
 export interface Progress {
   readonly done: readonly string[];
