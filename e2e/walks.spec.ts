@@ -95,6 +95,7 @@ test('three masters: the one that leads dies, then a second, then all; traffic b
   const success = page.locator('[data-traffic-success]').first();
   await expect(success).toHaveText('100%', { timeout: 60_000 });
 
+  await terrarium.picture();
   const leader = page.locator('[data-thing*="/etcd"][data-look="leads"]');
   await expect(leader).toHaveCount(1);
   const first = /process:(m\d-k8s)/.exec((await leader.getAttribute('data-thing')) ?? '')?.[1] ?? '';
@@ -104,6 +105,7 @@ test('three masters: the one that leads dies, then a second, then all; traffic b
     await expect(leader).toHaveCount(1, { timeout: 60_000 });
     await expect(leader).not.toHaveAttribute('data-thing', new RegExp(first));
     await terrarium.type('kubectl create deployment meanwhile --image=nginx --replicas=1');
+    await terrarium.picture();
     await expect(terrarium.pods('ready', 'default/meanwhile-')).toHaveCount(1, { timeout: 60_000 });
   });
   await test.step('with two off writes are refused, with all off nothing is asked; pods serve on', async () => {
@@ -124,6 +126,7 @@ test('three masters: the one that leads dies, then a second, then all; traffic b
     for (const name of masters) await terrarium.actAndGoOn(`machine:${name}`, 'menu.powerOn');
     for (const name of masters) await expect(terrarium.machine(name)).toHaveAttribute('data-state', 'ready', { timeout: 60_000 });
     await terrarium.type('kubectl create deployment healed --image=nginx');
+    await terrarium.picture();
     await expect(terrarium.pods('ready', 'default/healed-')).toHaveCount(1, { timeout: 60_000 });
     await terrarium.panel('traffic');
     await expect(success).toHaveText('100%');
