@@ -13,11 +13,10 @@ export function selects(object: ObjectRecord | undefined, pod: PodRecord): boole
 export function forecastLoss(records: readonly SceneRecord[], machine: string): readonly Sentence[] {
   const sentences: Sentence[] = [];
   const { members, together, needed } = etcdAfter(records, { machine });
-  if (members.includes(machine))
-    sentences.push({
-      key: together.length >= needed ? 'forecast.majority' : 'forecast.no-majority',
-      params: { left: together.length, all: members.length },
-    });
+  if (members.includes(machine)) {
+    const loss = together.length === 0 ? 'forecast.no-member' : 'forecast.no-majority';
+    sentences.push({ key: together.length >= needed ? 'forecast.majority' : loss, params: { left: together.length, all: members.length } });
+  }
   const off = records.flatMap((record) => (record.table === 'machine' && !record.on ? [record.name] : []));
   const ready = records.filter(
     (record): record is PodRecord => record.table === 'pod' && record.mark === 'ready' && !off.includes(record.node),
@@ -26,7 +25,8 @@ export function forecastLoss(records: readonly SceneRecord[], machine: string): 
     if (service.table !== 'object' || service.kind !== 'Service') continue;
     const endpoints = ready.filter((pod) => selects(service, pod));
     const left = endpoints.filter((pod) => pod.node !== machine).length;
-    if (left < endpoints.length) sentences.push({ key: 'forecast.endpoints', params: { name: service.name, left, all: endpoints.length } });
+    const key = left === 0 ? 'forecast.no-endpoint' : 'forecast.endpoints';
+    if (left < endpoints.length) sentences.push({ key, params: { name: service.name, left, all: endpoints.length } });
   }
   return sentences;
 }

@@ -56,6 +56,7 @@ export function why(trace: TraceStore, of: EventId): readonly WhyStep[] {
 /** Events that explain nothing about what follows them, such as the 404 of a client that checks whether an object exists. */
 function isIncidental(data: TracedEvent): boolean {
   if (data.type === 'apiserver.refused') return data.code === 404;
+  if (data.type === 'kubectl.request') return data.verb === 'GET';
   if (data.type === 'process.exited') return data.code === 0;
   if (data.type === 'kubelet.status') return data.phase === 'Pending';
   return insideRequest.has(data.type);

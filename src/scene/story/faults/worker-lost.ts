@@ -31,6 +31,7 @@ export class WorkerLost extends Teller {
   private readonly requests = { ok: 0, failed: 0 };
   private failingSinceMs = 0;
   private hurtMs = 0;
+  private cleanSeconds = 0;
   private silentMs = 0;
   /** The master whose node controller has missed the heartbeats. */
   private noticedOn = '';
@@ -112,10 +113,13 @@ export class WorkerLost extends Teller {
         [letter(client, this.machine, 'request', { service: data.target.split('.')[0] ?? '' }, true)],
       );
     }
-    if (data.failed === 0 && this.silentMs > 0 && this.has('measured') && this.once('recovered'))
+    // The picture shows the success rate of the last three seconds, and must agree with the sentence.
+    this.cleanSeconds = data.failed === 0 ? this.cleanSeconds + 1 : 0;
+    if (this.cleanSeconds >= 3 && this.silentMs > 0 && this.has('measured') && this.once('recovered'))
       this.tell(event, 'first-clock', 'worker.recovered', this.names, [
         machineThing(event.machine),
         partThing(event.machine, 'kube-proxy'),
+        this.machine,
       ]);
   }
 
