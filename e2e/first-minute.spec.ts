@@ -59,6 +59,31 @@ test('one command is followed from its first to its last step by Next alone, and
   await expect(terrarium.pods('ready', 'default/nginx-')).toHaveCount(3);
 });
 
+test('after the first story: a hasty Next deletes nothing, a short name is explained, and traffic gets its Service', async ({
+  terrarium,
+}) => {
+  const { page } = terrarium;
+  await terrarium.open();
+  await page.locator('[data-choice="apply"]').click();
+  // Presses whatever takes the place of Next, in the moment in which it appears.
+  await page.evaluate(() => {
+    new MutationObserver((_changes, observer) => {
+      const offer = document.querySelector<HTMLElement>('[data-offer]');
+      if (offer !== null) observer.disconnect();
+      offer?.click();
+    }).observe(document.body, { childList: true, subtree: true });
+  });
+  await terrarium.readStory();
+  const short = /nginx-\w+/.exec(await page.locator('[data-offer]').innerText())?.[0];
+  await terrarium.type(`kubectl get pod ${short}`);
+  await expect(page.locator('[data-terminal] p[role="status"]')).toContainText(/nginx-\w+-\w+/);
+  await expect(terrarium.terminal).not.toContainText('delete');
+  await terrarium.panel('traffic');
+  await terrarium.press('terminal.run');
+  await terrarium.panel('traffic');
+  await expect(page.locator('[data-traffic-target]')).toHaveValue(/^nginx/);
+});
+
 test('back, reload in the middle, and out', async ({ terrarium }) => {
   const { page } = terrarium;
   await terrarium.open();

@@ -97,7 +97,7 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
         data-state={state}
         aria-label={t('machine.label', { role: t(`role.${machine.role}`), name, address: machine.address, state: stateWord() })}
       >
-        <b>{face === 'small' || name.length > 20 || (layout.isPhone && face !== 'thumb') ? shortName : name}</b>
+        <b>{face === 'small' || box.w < 110 || name.length > 20 || (layout.isPhone && face !== 'thumb') ? shortName : name}</b>
         {!isNarrow && machine.on && box.w > 230 && name.length < 12 && (
           <small>{face === 'wide' ? word('controlPlane') : t(`role.${machine.role}`)}</small>
         )}

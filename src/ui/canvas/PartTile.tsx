@@ -80,6 +80,7 @@ export const PartTile = memo(function PartTile({ machine, part, rect, face, on, 
       className={css.tile}
       data-shape={shape}
       data-face={face}
+      data-narrow={rect.w < 96}
       data-look={look}
       data-light={light}
       data-chosen={isChosen}

@@ -12,7 +12,8 @@ import { useGraphLayout } from './layout-context.ts';
 import { useIsOnWay, useMachineLight } from './light.ts';
 import { isSystem, ownerOf, podLook, signs } from './looks.ts';
 import { isCrowded, isPainted } from './paint-pods.ts';
-import { gridFor, podArea, shortPodName, slotAt, slotRect, slotsOf, type PodGrid } from './pod-grid.ts';
+import { shortPod } from '../../scene/story/names.ts';
+import { gridFor, podArea, slotAt, slotRect, slotsOf, type PodGrid } from './pod-grid.ts';
 import { loadMotion } from '../design/motion.ts';
 import { selects } from '../../scene/impact.ts';
 import css from './pods.module.css';
@@ -62,7 +63,7 @@ const Tiles = memo(function Tiles({
             const { x, y, w, h } = slotRect(grid, ghost.slot, area);
             return (
               <s key={ghost.id} className={css.ghost} style={{ left: x, top: y, width: w, height: h }}>
-                {grid.mode === 'mark' || grid.mode === 'chip' ? '' : shortPodName(ghost.name)}
+                {grid.mode === 'mark' || grid.mode === 'chip' ? '' : shortPod(ghost.name)}
               </s>
             );
           }),
@@ -119,7 +120,7 @@ const PodTile = memo(function PodTile({ pod, x, y, w, h, mode, isLost }: TilePro
       style={{ width: w, height: h, '--owner': `var(--${colour})` } as { width: number; height: number }}
       aria-label={t('pod.label', { name: `${pod.namespace}/${pod.name}`, status: pod.status })}
     >
-      {hasName && <b>{isSystem(pod) || mode === 'chip' ? ownerOf(pod) : shortPodName(pod.name)}</b>}
+      {hasName && <b>{isSystem(pod) || mode === 'chip' ? ownerOf(pod) : shortPod(pod.name)}</b>}
       {mode === 'tile' && <span>{stateWord()}</span>}
       {sign !== undefined && hasRoomForSign && !isLost && (
         <svg viewBox="0 0 14 14" aria-hidden="true" stroke={`var(--${signs[sign].colour})`}>

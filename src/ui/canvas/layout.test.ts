@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { MachineRecord } from '../../scene/records.ts';
 import { designed, fittingZoom, layoutMachines, partRect, parts, type Layout, type Rect } from './layout.ts';
-import { gridFor, shortPodName, slotAt, slotRect } from './pod-grid.ts';
+import { shortPod } from '../../scene/story/names.ts';
+import { gridFor, slotAt, slotRect } from './pod-grid.ts';
 import { along, cutLines, letterWay, packetLegs, portOf, wiresOf } from './routes.ts';
 
 const one = (name: string, role: MachineRecord['role'], slot: number): MachineRecord => ({
@@ -166,8 +167,8 @@ describe('places of pods', () => {
     }
   });
   test('names lose what all siblings share', () => {
-    expect(shortPodName('nginx-5c7588df-abcde')).toBe('nginx-abcde');
-    expect(shortPodName('web-0')).toBe('web-0');
+    expect(shortPod('nginx-5c7588df-b228f')).toBe('nginx-b228f');
+    expect(shortPod('web-0')).toBe('web-0');
   });
 });
 

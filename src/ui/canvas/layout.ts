@@ -149,9 +149,10 @@ function layoutGround(groups: MachineGroups, room: Size): Omit<Layout, 'etcd' | 
       : { x: x + agentsWidth, y: plate + tile + 46, w: w - agentsWidth - 20, h: 34 };
     put(master, { x, y: 0, w, h, face: 'wide', lane: plate + tile + 18, podArea, row: 0 });
   } else {
-    const memberWidth = 118;
     const count = masters.length + members.length;
     const space = count > 3 ? 10 : between;
+    // In a narrow picture the members give way, because the masters have the longer names.
+    const memberWidth = Math.min(118, Math.floor((0.9 * (width - (count - 1) * space)) / count));
     const own = (width - (count - 1) * space - members.length * memberWidth) / Math.max(1, masters.length);
     const w = Math.min(own, 318);
     let x = (width - masters.length * w - members.length * memberWidth - (count - 1) * space) / 2;

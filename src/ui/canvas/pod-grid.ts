@@ -20,6 +20,9 @@ const modes: readonly { readonly mode: PodMode; readonly width: number; readonly
   { mode: 'low', width: 97, height: 41, space: 9 },
   { mode: 'low', width: 97, height: 32, space: 4 },
   { mode: 'chip', width: 97, height: 26, space: 4 },
+  // The narrow workers of a phone: large enough for a thumb while there is room.
+  { mode: 'chip', width: 52, height: 48, space: 4 },
+  { mode: 'chip', width: 52, height: 36, space: 4 },
   { mode: 'chip', width: 52, height: 26, space: 4 },
   { mode: 'mark', width: 26, height: 26, space: 4 },
   { mode: 'dot', width: 13, height: 13, space: 2 },
@@ -68,9 +71,4 @@ export function slotAt(grid: PodGrid, x: number, y: number): number {
   const column = Math.floor(x / grid.cellWidth);
   if (column < 0 || column >= grid.columns || y < 0) return -1;
   return Math.floor(y / grid.cellHeight) * grid.columns + column;
-}
-
-/** A pod's name without the part that all its siblings share: `web-7f9c8d-abcde` is `web-abcde`. */
-export function shortPodName(name: string): string {
-  return name.replace(/-[a-z0-9]{6,10}-([a-z0-9]{5})$/, '-$1');
 }

@@ -6,7 +6,7 @@ import { useView } from '../store/view-store.ts';
 import { useLesson } from '../panels/lesson/lesson-state.ts';
 import { PlayCard } from '../story/PlayCard.tsx';
 import { StoryCard } from '../story/StoryCard.tsx';
-import { Welcome } from '../story/Welcome.tsx';
+import { OpeningLink, Welcome } from '../story/Welcome.tsx';
 import { Problem } from './Problem.tsx';
 import { useRun } from '../store/run-store.ts';
 
@@ -26,6 +26,7 @@ export function Card() {
         <LessonPanel />
       </Suspense>
     );
+  if (phase === 'starting' && location.hash.startsWith('#run=')) return <OpeningLink />;
   if (told !== undefined) return <StoryCard told={told} />;
   return card === 'welcome' && !isBare ? <Welcome /> : <PlayCard />;
 }

@@ -1,9 +1,10 @@
 // The subtitle at the foot of the picture: one sentence of the story, and the reader's way on and back.
-import { useEffect } from 'react';
+import { useEffect, useState } from 'react';
 import { ChevronLeft, ChevronRight, X } from 'lucide-react';
 import { LazyMotion, MotionConfig } from 'motion/react';
 import * as m from 'motion/react-m';
 import { useTranslation } from 'react-i18next';
+import type { Offer } from '../../scene/story/story.ts';
 import type { ShownStory } from '../../session/protocol.ts';
 import { span } from '../i18n/format.ts';
 import { useSay } from '../i18n/say.ts';
@@ -104,11 +105,7 @@ function Step({ told }: { readonly told: ShownStory }) {
         >
           <ChevronLeft size={18} />
         </button>
-        {isAtEnd && offer !== undefined && (
-          <button type="button" className={css.next} onClick={() => void takeOffer(offer)} data-offer>
-            {say(offer.label)}
-          </button>
-        )}
+        {isAtEnd && offer !== undefined && <TryNext offer={offer} />}
         {!isAtEnd && (
           <>
             <button type="button" className={css.key} aria-pressed={playsOn} onClick={() => storyStore.setState({ playsOn: !playsOn })}>
@@ -125,6 +122,25 @@ function Step({ told }: { readonly told: ShownStory }) {
         </button>
       </div>
     </>
+  );
+}
+
+const calmMs = 700;
+
+/** It appears where Next was, and changes the cluster. So it works only after the reader has stopped pressing for a moment. */
+function TryNext({ offer }: { readonly offer: Offer }) {
+  const say = useSay();
+  const [earlyPresses, setEarlyPresses] = useState(0);
+  const [isReady, setReady] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setReady(true), calmMs);
+    return () => clearTimeout(timer);
+  }, [earlyPresses]);
+  const press = () => (isReady ? void takeOffer(offer) : setEarlyPresses(earlyPresses + 1));
+  return (
+    <button type="button" className={css.next} aria-disabled={!isReady} onClick={press} data-offer>
+      {say(offer.label)}
+    </button>
   );
 }
 

@@ -25,3 +25,14 @@ export function Welcome() {
     </div>
   );
 }
+
+/** Stands in for the welcome while the run of a link is replayed. */
+export function OpeningLink() {
+  const { t } = useTranslation('page');
+  return (
+    <div className={css.card}>
+      <h1 className={css.title}>{t('phase.linkTitle')}</h1>
+      <p className={css.text}>{t('phase.linkText')}</p>
+    </div>
+  );
+}

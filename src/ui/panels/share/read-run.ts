@@ -31,8 +31,8 @@ export async function readRun(hash: string, isFirst: boolean): Promise<Opening |
   // An embed has its own size, and an address that names a language overrides the link's.
   if (camera !== undefined && embedOptions === undefined) viewStore.setState({ camera });
   if (language !== undefined && !new URLSearchParams(location.search).has('lang')) whenTextsAreThere(() => void setLanguage(language));
-  // The copy of a real cluster opens on its objects, not on the welcome.
-  if (run.shape?.workerPlans !== undefined) viewStore.setState({ card: 'play' });
+  // A cluster with a history opens on its objects and on what was done, not on the welcome.
+  if (run.inputs.length > 0) viewStore.setState({ card: 'play' });
   const lastMs = run.inputs.at(-1)?.atMs ?? 0;
   return { run, options: { untilMs: momentMs ?? lastMs, playing: false, speed: 1, story } };
 }

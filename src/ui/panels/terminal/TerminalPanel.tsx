@@ -1,6 +1,7 @@
 // The terminal: the output, followed by a real input line (so that Hangul and on-screen keyboards work). It fills the box it is in.
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
+import { shortPod } from '../../../scene/story/names.ts';
 import { runLine, typeIn } from '../../store/actions.ts';
 import { useScene } from '../../store/scene-store.ts';
 import { openLine } from '../../store/terminal-screen.ts';
@@ -60,6 +61,7 @@ export function TerminalPanel() {
         <div className={css.log} role="log" aria-label={t('terminal.label', { machine })} tabIndex={0}>
           {entries === undefined ? <FirstSteps isNode={isNode} run={send} /> : <Output entries={entries} hasOpenLine={isBusy} />}
         </div>
+        <FullName output={entries?.at(-1)?.text ?? ''} />
         <CommandLine
           key={machine}
           machine={machine}
@@ -80,6 +82,8 @@ function Machines() {
   const key = useScene((scene) =>
     [...scene.machines.values()]
       .filter((one) => one.role === 'client' || one.role === 'master' || one.role === 'etcd' || one.role === 'worker')
+      // A provider lets nobody log in to its masters.
+      .filter((one) => one.role !== 'master' || one.provider === undefined)
       .map((one) => one.name)
       .join(' '),
   );
@@ -94,5 +98,19 @@ function Machines() {
         </button>
       ))}
     </div>
+  );
+}
+
+/** Helps a reader who typed a pod's name as the picture shows it. It stands outside the log, because kubectl did not print it. */
+function FullName({ output }: { readonly output: string }) {
+  const { t } = useTranslation();
+  const short = /pods "(\S+)" not found/.exec(output)?.[1];
+  const name = useScene(({ pods }) => short && [...pods.values()].find((pod) => pod.name !== short && shortPod(pod.name) === short)?.name);
+  return (
+    name !== undefined && (
+      <p role="status" className={css.fullName}>
+        {t('terminal.fullName', { short, name })}
+      </p>
+    )
   );
 }

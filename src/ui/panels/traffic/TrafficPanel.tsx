@@ -5,6 +5,7 @@ import type { TrafficRecord } from '../../../scene/records.ts';
 import { Button } from '../../design/Button.tsx';
 import { traffic as setTraffic } from '../../store/actions.ts';
 import { useScene } from '../../store/scene-store.ts';
+import { LineToRun } from '../LineToRun.tsx';
 import panels from '../panels.module.css';
 import { targetsOf } from './targets.ts';
 import css from './traffic.module.css';
@@ -75,12 +76,27 @@ export function TrafficPanel() {
         </Button>
       </form>
       <div className={css.list}>
-        {running.length === 0 ? (
-          <p className={panels.soft}>{t('traffic.none')}</p>
-        ) : (
-          running.map((one) => <Results key={one.id} traffic={one} />)
-        )}
+        {targets.length === 0 && <MakeService />}
+        {targets.length > 0 && running.length === 0 && <p className={panels.soft}>{t('traffic.none')}</p>}
+        {running.map((one) => (
+          <Results key={one.id} traffic={one} />
+        ))}
       </div>
+    </div>
+  );
+}
+
+/** Offers to expose the reader's first Deployment, or a new one. */
+function MakeService() {
+  const { t } = useTranslation();
+  const name = useScene(
+    ({ objects }) => [...objects.values()].find((one) => one.kind === 'Deployment' && one.namespace === 'default')?.name,
+  );
+  const create = name === undefined ? 'kubectl create deployment web --image=nginx --replicas=3 && ' : '';
+  return (
+    <div>
+      <p className={panels.soft}>{t('traffic.needsService')}</p>
+      <LineToRun machine="laptop" line={`${create}kubectl expose deployment ${name ?? 'web'} --port=80`} />
     </div>
   );
 }
