@@ -152,7 +152,6 @@ const PaintedPods = memo(function PaintedPods({ node, pods, area }: PaintedProps
   };
   return (
     <div
-      className={css.painted}
       style={{ left: area.x, top: area.y, width: area.w, height: area.h }}
       role="img"
       aria-label={t('pod.field', { count: pods.length, summary })}

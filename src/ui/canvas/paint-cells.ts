@@ -55,7 +55,7 @@ export function paintCells(paint: CanvasRenderingContext2D, cells: readonly Mach
     const state = nodeState(machine, node);
     const isInDoubt =
       state === 'ready' ? sideOf(scene.faults.values(), box.name) === 'small' : state === 'notReady' && node?.waitsForNetwork === true;
-    const ground = isInDoubt ? 'warn' : grounds[state];
+    const ground = isInDoubt ? 'warn-soft' : grounds[state];
     fill('line-strong', rect);
     fill(ground, { x: x + 1, y: y + 1, w: w - 2, h: h - 2 });
     const pods = scene.podsByNode.get(box.name) ?? [];
@@ -70,7 +70,7 @@ export function paintCells(paint: CanvasRenderingContext2D, cells: readonly Mach
       }
       continue;
     }
-    present = ground === 'raised' || ground === 'line' ? 'text' : 'raised';
+    present = ground === 'bad' || ground === 'text-soft' ? 'raised' : 'text';
     paint.fillStyle = token(present);
     paint.fillText(shortMachine(box.name), x + h * 0.06, y + (h * nameShare) / 2 + 5, w - h * 0.12);
     const { area, grid } = cellGrid(rect, slotsOf(scene, box.name));
