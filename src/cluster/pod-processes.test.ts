@@ -42,3 +42,29 @@ it('root may signal another container of a shared namespace, and another user ma
 it('free and nproc report the node', () => {
   expect(sh(`kubectl exec apart -c shell -- sh -c 'nproc; free -m'`)).toMatch(/^4\n.*\nMem: +8192 /);
 });
+
+const debugState = (pod: string) => sh(`sleep 10; kubectl get pod ${pod} -o jsonpath='{.status.ephemeralContainerStatuses[0].state}'`);
+
+it('debug --target joins the processes of a container, and ends with it', () => {
+  expect(ask('kubectl debug apart --image=busybox --target=none')).toContain('targetContainerName: Not found: "none"');
+  sh('kubectl debug apart --image=busybox --target=web -c debug -- sleep 999; sleep 10');
+  expect(sh('kubectl exec apart -c debug -- ps')).toMatch(/^ +1 .* nginx$/m);
+  sh('kubectl exec apart -c web -- kill 1; sleep 2');
+  expect(debugState('apart')).toContain('"exitCode":137');
+});
+
+it('a container that does not start has an empty log, cannot be a target, and is still restarted', () => {
+  expect(sh('kubectl run broken --image=busybox -- missing >/dev/null; sleep 10; kubectl logs broken')).toBe('');
+  sh('kubectl debug broken --image=busybox --target=broken');
+  expect(debugState('broken')).toContain('invalid target container');
+  const before = restarts('broken');
+  pass(45);
+  expect(restarts('broken')).not.toBe(before);
+});
+
+it('a pod that is stuck in an init container can be debugged', () => {
+  const spec = { initContainers: [{ name: 'wait', image: 'busybox', args: ['sleep', '999'] }] };
+  sh(`kubectl run stuck --image=nginx --overrides='${JSON.stringify({ spec })}'; sleep 10`);
+  sh('kubectl debug stuck --image=busybox --target=wait -- sleep 99');
+  expect(debugState('stuck')).toContain('running');
+});

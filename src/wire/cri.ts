@@ -57,6 +57,8 @@ export interface ContainerConfig {
   readonly isNetworkAdmin?: boolean;
   /** The container is in the PID namespace of its pod or node, so its process is not PID 1. */
   readonly sharesPids?: 'pod' | 'node';
+  /** The container whose PID namespace it joins instead. */
+  readonly targetId?: string;
   /** The pod's settings. Absent ones default to the image's. */
   readonly runAsUser?: number;
   readonly runAsGroup?: number;

@@ -167,6 +167,7 @@ export class SimMachine implements Machine, RoutedMachine {
     if (process.exit !== undefined) return;
     const status: ExitStatus = { finishedMs: this.world.queue.nowMs, ...how };
     this.world.runner.dropAll(process);
+    const [first, ...others] = process.options.pidNamespace === undefined ? [] : this.visibleTo(process);
     this.table.delete(process.pid);
     this.names.delete(process.name);
     this.world.emit(process.place, {
@@ -180,6 +181,13 @@ export class SimMachine implements Machine, RoutedMachine {
     this.world.withdraw(process);
     this.record(process, status);
     process.onEnd?.();
+    // A PID namespace ends with its first process.
+    if (first === process) for (const other of others) other.signal('SIGKILL');
+  }
+
+  /** The processes in the same PID namespace, oldest first. The machine's namespace sees all. */
+  visibleTo({ options: { pidNamespace } }: SimProcess): readonly SimProcess[] {
+    return [...this.table.values()].filter(({ options }) => pidNamespace === undefined || options.pidNamespace === pidNamespace);
   }
 
   processes(): readonly ProcessStatus[] {

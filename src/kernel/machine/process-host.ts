@@ -191,10 +191,7 @@ class ProcessProc extends Part implements Proc {
     });
   }
   private members(): readonly SimProcess[] {
-    const { pidNamespace } = this.process.options;
-    return [...this.process.machine.table.values()].filter(
-      ({ options }) => pidNamespace === undefined || options.pidNamespace === pidNamespace,
-    );
+    return this.process.machine.visibleTo(this.process);
   }
   private numberOf(machinePid: number, members: readonly SimProcess[]): number {
     if (this.process.options.pidNamespace === undefined) return machinePid;

@@ -81,6 +81,11 @@ export class Containers {
     this.#rejectDuplicate(sandbox, config);
     yield* simulateLatency(this.#host, this.#config, 20, 20);
     const id = this.#host.random.hex(64);
+    const target = config.targetId === undefined ? undefined : this.#store.container(config.targetId);
+    if (target !== undefined && target.state !== 'CONTAINER_RUNNING') {
+      const why = `invalid target container: container "${target.id}" is not running - in state ${target.state}`;
+      throw new RpcFailure('Unknown', `failed to generate container "${id}" spec: ${why}`);
+    }
     const record: ContainerRecord = {
       id,
       sandboxId,
@@ -156,7 +161,7 @@ export class Containers {
       ...definedFields({ argv0: record.argv0 }),
       name: sandbox.config.hostNetwork ? record.config.metadata.name : `${record.config.metadata.name}/${sandbox.config.metadata.name}`,
       ...computeProcessSpec(record, sandbox),
-      isInit: record.config.sharesPids === undefined,
+      isInit: record.config.sharesPids === undefined && record.config.targetId === undefined,
       ...definedFields({
         privileged: record.config.isNetworkAdmin === true && sandbox.config.hostNetwork ? true : undefined,
         input: live.input,

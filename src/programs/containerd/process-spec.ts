@@ -39,7 +39,9 @@ export function computeProcessSpec(record: ContainerRecord, sandbox: SandboxReco
   return {
     env,
     hostname: sandbox.config.hostname,
-    pidNamespace: { container: record.id, pod: sandbox.id, node: undefined }[record.config.sharesPids ?? 'container'],
+    pidNamespace: { container: record.config.targetId ?? record.id, pod: sandbox.id, node: undefined }[
+      record.config.sharesPids ?? 'container'
+    ],
     root: rootOf(record.id),
     mounts,
     ...omitEmpty({ namespace: sandbox.namespace, privileged: record.config.privileged, readOnlyRoot: record.config.readonlyRootfs }),

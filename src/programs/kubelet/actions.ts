@@ -62,6 +62,9 @@ export function computePodActions(pod: Pod, runtime: PodRuntime, probes: ProbeVe
   }
 
   const base = { killPod: false, createSandbox: false, sandboxId: sandbox.id, attempt: sandbox.attempt };
+  const ephemeral = (pod.spec.ephemeralContainers ?? []).flatMap((container, index) =>
+    latestContainer(runtime, container.name) === undefined ? [index] : [],
+  );
   const init = computeInitActions(pod, runtime, probes);
   if (!init.isDone)
     return {
@@ -69,7 +72,7 @@ export function computePodActions(pod: Pod, runtime: PodRuntime, probes: ProbeVe
       killPod: init.isFailed,
       initContainersToStart: init.toStart,
       containersToStart: [],
-      ephemeralToStart: [],
+      ephemeralToStart: ephemeral,
       containersToKill: init.toKill,
     };
 
@@ -91,9 +94,6 @@ export function computePodActions(pod: Pod, runtime: PodRuntime, probes: ProbeVe
     toKill.push({ id: status.id, name: container.name, message: kill.message, reason: kill.reason });
   });
   const isOver = kept === 0 && toStart.length === 0;
-  const ephemeral = (pod.spec.ephemeralContainers ?? []).flatMap((container, index) =>
-    latestContainer(runtime, container.name) === undefined ? [index] : [],
-  );
   return merged(base, {
     killPod: isOver,
     initContainersToStart: isOver ? [] : init.toStart,

@@ -1,7 +1,7 @@
 // Starts containers of one pod, each unless it has to wait: for its back-off after a crash, its image, the Services' variables. The cause
 // becomes the container's waiting reason.
 import { merged } from '../../api/meta/merged.ts';
-import type { Container, Pod } from '../../api/generated/core-v1.ts';
+import type { Container, EphemeralContainer, Pod } from '../../api/generated/core-v1.ts';
 import type { PrivilegedHost } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { ContainerStatus } from '../../wire/cri.ts';
@@ -128,6 +128,14 @@ export class ContainerStarter {
     return (yield* this.#kubelet.runtime.call('ImageService/ImageStatus', { image: container.image ?? '' })).image?.uid ?? 0;
   }
 
+  /** The id of the container that an ephemeral one targets. Throws ConfigError if that was never created. */
+  #targetOf({ targetContainerName: name }: Pick<EphemeralContainer, 'name' | 'targetContainerName'>): string | undefined {
+    if (!name) return undefined;
+    const target = latestContainer(this.#kubelet.runtime.pod(this.#owner.uid), name);
+    if (target === undefined) throw new ConfigError(`unable to find target container ${name}`);
+    return target.id;
+  }
+
   /** The new container's id; undefined when its configuration is not complete yet. */
   *#create(pod: Pod, container: Container, sandboxId: string, podIP: string, attempt: number): Task<string | undefined> {
     const kubelet = this.#kubelet;
@@ -137,6 +145,8 @@ export class ContainerStarter {
       config = merged(makeContainerConfig(kubelet, this.#owner, container, podIP, attempt), {
         expected: computeExpectedProgram(pod, container),
       });
+      const targetId = this.#targetOf(container);
+      if (targetId !== undefined && config.sharesPids === undefined) config = merged(config, { targetId });
     } catch (error) {
       if (!(error instanceof ConfigError)) throw error;
       kubelet.record(pod, 'Warning', 'Failed', `Error: ${error.message}`, container.name);

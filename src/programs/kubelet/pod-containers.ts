@@ -75,9 +75,17 @@ export class PodContainers {
     const sandboxId = actions.createSandbox ? yield* this.#createSandbox(actions.attempt) : actions.sandboxId;
     if (sandboxId === undefined) return;
     const ip = pod.spec.hostNetwork === true ? (this.#kubelet.addresses[0] ?? '') : (readySandbox(this.#runtime)?.ip ?? '');
+    // As upstream, ephemeral containers start first, so that a pod whose containers fail can be debugged.
+    for (const container of actions.ephemeralToStart.flatMap((index) => pod.spec.ephemeralContainers?.[index] ?? [])) {
+      try {
+        yield* this.#start(container, sandboxId, ip);
+      } catch (error) {
+        // Its failure must not keep the others from starting.
+        if (!(error instanceof RuntimeFailure)) throw error;
+        this.#owner.requeueAfter(10_000);
+      }
+    }
     const due = [
-      // As upstream, ephemeral containers start first, so that a pod whose containers fail can be debugged.
-      ...actions.ephemeralToStart.map((index) => pod.spec.ephemeralContainers?.[index]),
       ...actions.initContainersToStart.map((index) => pod.spec.initContainers?.[index]),
       ...actions.containersToStart.map((index) => pod.spec.containers[index]),
     ];

@@ -167,6 +167,11 @@ function findLog(kubelet: Kubelet, worker: PodWorker, container: string, previou
     ...(worker.status?.initContainerStatuses ?? []),
     ...(worker.status?.ephemeralContainerStatuses ?? []),
   ].find((each) => each.name === container);
+  // A container that could not be started has an empty log.
+  const failed = kubelet.runtime
+    .pod(worker.uid)
+    .containers.find((each) => each.metadata.name === container && each.reason === 'StartError');
+  if (failed !== undefined) return failed;
   const reason = state?.state.waiting?.reason ?? 'ContainerCreating';
   const why = reason === 'ErrImagePull' || reason === 'ImagePullBackOff' ? 'trying and failing to pull image' : reason;
   return `container "${container}" in pod "${pod.metadata.name}" is waiting to start: ${why}`;

@@ -2,7 +2,7 @@
 import type { EphemeralContainer } from '../../../api/generated/core-v1.ts';
 import { sameJson } from '../../../api/meta/equality.ts';
 import type { Json } from '../../../api/meta/object.ts';
-import { forbidden, required, type FieldErrors } from '../../../api/validation/field-error.ts';
+import { forbidden, notFound, required, type FieldErrors } from '../../../api/validation/field-error.ts';
 import { specOf, withSpec } from '../admission/plugin.ts';
 import type { ServedResource } from '../registry/resources.ts';
 import { invalidObject } from '../registry/target.ts';
@@ -30,6 +30,8 @@ export function withEphemeralContainers(resource: ServedResource, next: StoredOb
     if (name === '') errors.push(required(`${field}.name`));
     else if (seen.has(name) || others.includes(name)) errors.push({ type: 'Duplicate', field: `${field}.name`, value: name, detail: '' });
     if ((container.image ?? '') === '') errors.push(required(`${field}.image`));
+    const target = container.targetContainerName;
+    if (target && !others.includes(target)) errors.push(notFound(`${field}.targetContainerName`, target));
     seen.add(name);
   });
   for (const container of before) {

@@ -312,8 +312,7 @@ function* attach(k: Kubectl, namespace: string, name: string, container: string)
     (now) => {
       if (now === undefined) throw new CommandError('pod deleted while waiting for the container');
       const state = statusOf(now);
-      if (state?.waiting?.reason === 'ImagePullBackOff' || state?.waiting?.reason === 'ErrImagePull')
-        k.warn(`container ${container}: ${state.waiting.message ?? state.waiting.reason}`);
+      if (state?.waiting?.message) k.warn(`container ${container}: ${state.waiting.message}`);
       return state?.running !== undefined || state?.terminated !== undefined ? now : undefined;
     },
     () => new CommandError('timed out waiting for the condition'),
