@@ -35,6 +35,9 @@ import { etcdMachinesOf, controlPlaneMachines, nodesOf, type MachinePlan, type T
 import { createCloudApi } from '../programs/cloud/cloud-api.ts';
 import { cloudMachine, createDataCenter } from './cloud/machines.ts';
 import type { RuntimeName } from '../wire/runtimes.ts';
+import { debianFiles } from '../programs/images/system-files.ts';
+
+const machineSystem = debianFiles('trixie');
 
 export interface ClusterOptions extends PresetOptions {
   readonly seed: number;
@@ -176,6 +179,7 @@ function roleOptions(context: Context, plan: MachinePlan): MachineOptions {
     ...(plan.zone === undefined ? {} : { zone: plan.zone }),
   };
   const files = {
+    ...machineSystem,
     '/etc/hosts': context.hosts,
     '/etc/hostname': `${plan.name}\n`,
     '/etc/resolv.conf': '',

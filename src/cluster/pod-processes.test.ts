@@ -68,3 +68,13 @@ it('a pod that is stuck in an init container can be debugged', () => {
   sh('kubectl debug stuck --image=busybox --target=wait -- sleep 99');
   expect(debugState('stuck')).toContain('running');
 });
+
+const inWeb = (pod: string, script: string) => ask(`kubectl exec ${pod} -c web -- sh -c '${script}'`);
+
+it("containers share their image's files, but not their changes", () => {
+  expect(inWeb('host', 'rm /etc/os-release; ls /etc')).not.toContain('os-release');
+  expect(inWeb('host', 'echo more >> /etc/passwd; cat /etc/passwd')).toMatch(/^root:[^]*more\n$/);
+  expect(inWeb('host', 'sed -i s/index.html/50x.html/ /etc/nginx/conf.d/*; nginx -s reload; curl -s localhost')).toContain('An error');
+  expect(inWeb('shared', 'cat /etc/os-release')).toBe(sh('ssh w1-k8s cat /etc/os-release'));
+  expect(sh('for n in 1 2 3; do ssh w$n-k8s find /run/containerd; done; true')).not.toContain('nginx.conf');
+});

@@ -208,6 +208,8 @@ export interface SpawnOptions {
     /** Whether later mounts below it are passed on. Default: None. */
     readonly propagation?: 'None' | 'HostToContainer' | 'Bidirectional';
   }[];
+  /** Files that show in `root` until they are overwritten or removed, like the lower layer of an overlay: path -> text. */
+  readonly imageFiles?: Readonly<Record<string, string>> | undefined;
   /** Makes everything outside the mounts read-only. */
   readonly readOnlyRoot?: boolean;
   /** Processes with the same value see only each other. Default: the machine's namespace. */

@@ -35,6 +35,7 @@ export class DiskView implements Disk {
   private readonly disk: MachineDisk;
   private readonly root: string;
   private readonly mounts: readonly Mount[];
+  private readonly imageFiles: SpawnOptions['imageFiles'];
   private readonly isRootReadOnly: boolean;
   private readonly user: SpawnOptions['user'];
   private readonly owner: { readonly dead: boolean };
@@ -42,13 +43,14 @@ export class DiskView implements Disk {
   /** Watches end when `owner` dies. */
   constructor(
     disk: MachineDisk,
-    { root = '/', mounts = [], readOnlyRoot = false, user }: Pick<SpawnOptions, 'root' | 'mounts' | 'readOnlyRoot' | 'user'>,
+    { root = '/', mounts = [], readOnlyRoot = false, user, imageFiles }: Omit<SpawnOptions, 'program'>,
     owner: { readonly dead: boolean },
   ) {
     this.disk = disk;
     this.root = normalisePath(root);
     this.isRootReadOnly = readOnlyRoot;
     this.user = user;
+    this.imageFiles = imageFiles;
     this.mounts = mounts.map(normaliseMount).sort((a, b) => b.path.length - a.path.length);
     this.owner = owner;
   }
@@ -80,6 +82,16 @@ export class DiskView implements Disk {
     const isVisible = ({ mountedBy, isShared, olderRoots }: Tmpfs): boolean =>
       mountedBy === this.root || (isShared && (propagation !== 'None' || !olderRoots.has(this.root)));
     return this.disk.tmpfs.find((each) => isUnder(path, each.path) && isVisible(each));
+  }
+
+  /** The image's files at or below a path, unless a mount hides them or a mark in the folder `ROOT.removed` does. */
+  private imagePaths(path: string): readonly string[] {
+    if (this.imageFiles === undefined) return [];
+    const clean = normalisePath(path);
+    return Object.keys(this.imageFiles).filter(
+      (each) =>
+        isUnder(each, clean) && this.place(each).path === this.root + each && this.disk.read(`${this.root}.removed${each}`) !== true,
+    );
   }
 
   /** `id` must be unique on the machine. */
@@ -130,7 +142,8 @@ export class DiskView implements Disk {
   }
   read(path: string): unknown {
     if (path === '/proc/self/status' || path === '/proc/1/status') return statusText(this.user);
-    return this.disk.read(this.place(path).path);
+    const own = this.disk.read(this.place(path).path);
+    return own === undefined && this.imagePaths(path).length > 0 ? this.imageFiles?.[normalisePath(path)] : own;
   }
   readText(path: string): string | undefined {
     const value = this.read(path);
@@ -154,16 +167,17 @@ export class DiskView implements Disk {
   }
   remove(path: string): void {
     this.disk.remove(this.writable(path, false));
+    for (const each of this.imagePaths(path)) this.disk.write(`${this.root}.removed${each}`, true);
   }
   exists(path: string): boolean {
     const place = this.place(path).path;
-    if (this.disk.exists(place)) return true;
+    if (this.disk.exists(place) || this.imagePaths(path).length > 0) return true;
     const clean = normalisePath(path);
     return this.mounts.some((mount) => isUnder(mount.path, clean));
   }
   list(folder: string): readonly string[] {
     const clean = normalisePath(folder);
-    const found = new Set<string>();
+    const found = new Set(this.imagePaths(clean).filter((path) => path !== clean));
     const source = this.place(clean).path;
     for (const path of this.disk.list(source)) found.add(moved(path, source, clean));
     for (const mount of this.mounts) {

@@ -58,7 +58,17 @@ const root = { uid: 0, gid: 0, groups: [] };
 
 /** The options that a child inherits from its parent. */
 function inheritedOptions(parent: SpawnOptions): Omit<SpawnOptions, 'program'> {
-  return pickDefined(parent, ['namespace', 'pidNamespace', 'hostname', 'root', 'mounts', 'readOnlyRoot', 'user', 'privileged']);
+  return pickDefined(parent, [
+    'namespace',
+    'pidNamespace',
+    'hostname',
+    'root',
+    'imageFiles',
+    'mounts',
+    'readOnlyRoot',
+    'user',
+    'privileged',
+  ]);
 }
 
 abstract class Part {

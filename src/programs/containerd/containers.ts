@@ -97,6 +97,7 @@ export class Containers {
       args: 'problem' in command ? [] : command.args,
       ...definedFields({ argv0: 'problem' in command || command.argv0 === undefined ? undefined : command.argv0 }),
       imageEnv: found.image.env ?? {},
+      imageFiles: found.image.files,
       ...imageUserOf(found.image, config),
       ...imageGroupsOf(found.image, config),
       ...(isStandIn ? {} : computeImageFacts(this.#host.disk, found.image, config)),
@@ -113,7 +114,6 @@ export class Containers {
       ...omitEmpty({ isStandIn }),
     };
     this.#store.saveContainer(record);
-    for (const [path, text] of Object.entries(found.image.files ?? {})) this.#host.disk.write(rootOf(id) + path, text);
     if (found.image.isStandIn === true) unpackNamedFiles(this.#host.disk, rootOf(id), record.config);
     if (config.resources !== undefined) this.#writeCgroup(id, config.resources);
     else if (!this.#host.disk.exists(cgroupOf(unlimited)))
@@ -270,6 +270,7 @@ export class Containers {
     disk.remove(containerPath(id));
     if (record.config.resources !== undefined) disk.remove(cgroupOf(id));
     for (const path of disk.list(rootOf(id))) disk.remove(path);
+    disk.remove(`${rootOf(id)}.removed`);
     this.#store.announce('DELETED', record);
   }
 

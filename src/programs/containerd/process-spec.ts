@@ -43,6 +43,7 @@ export function computeProcessSpec(record: ContainerRecord, sandbox: SandboxReco
       record.config.sharesPids ?? 'container'
     ],
     root: rootOf(record.id),
+    imageFiles: record.imageFiles,
     mounts,
     ...omitEmpty({ namespace: sandbox.namespace, privileged: record.config.privileged, readOnlyRoot: record.config.readonlyRootfs }),
     ...userOf(record),

@@ -33,6 +33,8 @@ export interface ContainerRecord {
   readonly args: readonly string[];
   readonly argv0?: string;
   readonly imageEnv: Readonly<Record<string, string>>;
+  /** Shared with the stored image, not copied. */
+  readonly imageFiles?: Readonly<Record<string, string>> | undefined;
   /** Number of the image's own user, e.g. `1234`; root when absent. */
   readonly imageUser?: number;
   /** See `imageGroupsOf`. */

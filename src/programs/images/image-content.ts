@@ -1,6 +1,7 @@
 // An image as registries serve it and nodes keep it: its entry point, programs and size.
 import type { KnownImage, ServerDescription } from './known/known-image.ts';
 import { versionOf } from './known/tags.ts';
+import { systemFiles } from './system-files.ts';
 
 export interface ImageContent {
   /** The simulated program that the entry point runs. */
@@ -61,6 +62,8 @@ export function contentOf(image: KnownImage, tag: string, digest: string): Image
   if (image.server !== undefined) content.server = image.server;
   if (Object.keys(env).length > 0) content.env = env;
   if (image.user !== undefined) content.user = `${image.user}`;
+  const files = { ...systemFiles(image.repository, tag), ...image.files };
+  if (Object.keys(files).length > 0) content.files = files;
   return content;
 }
 

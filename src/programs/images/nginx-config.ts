@@ -1,5 +1,6 @@
 // Reads nginx's configuration into a tree of directives, and finds the server and the location for a request.
 import type { Disk } from '../../kernel/host.ts';
+import { documentRoot, mainFile, nginxFiles, siteFile } from './nginx-files.ts';
 
 export interface Directive {
   readonly name: string;
@@ -10,8 +11,6 @@ export interface Directive {
 /** nginx refuses to start; the message is the text after `[emerg]`. */
 export class NginxError extends Error {}
 
-export const mainFile = '/etc/nginx/nginx.conf';
-export const documentRoot = '/usr/share/nginx/html';
 const siteFolder = '/etc/nginx/conf.d';
 const maxDepth = 20;
 const token = /#.*|"((?:\\.|[^"\\])*)"|'((?:\\.|[^'\\])*)'|[{};]|(?:\$\{\w+\}|[^\s{};])+/g;
@@ -47,14 +46,17 @@ export const named = (block: readonly Directive[], name: string): readonly Direc
 /** The directives of the `http` block, with the image's own files where the disk has none. Each file is included once at most. */
 export function readHttpBlock(disk: Disk, file: string, defaultPort: string | undefined): readonly Directive[] {
   const defaultSite = defaultPort === undefined ? usualSite : siteOn(defaultPort);
-  if (file === mainFile && !disk.exists('/etc/nginx')) return defaultSite;
+  const isOriginal = (path: string): boolean => disk.read(path) === nginxFiles[path];
+  // Most pods change nothing, and share one parsed site.
+  const isUnchanged = isOriginal(siteFile) && disk.list('/etc/nginx').every(isOriginal);
+  if (file === mainFile && (isUnchanged || !disk.exists('/etc/nginx'))) return defaultSite;
   const seen = new Set([file]);
   const read = (path: string): readonly Directive[] => {
     if (seen.has(path)) return [];
     seen.add(path);
     const text = disk.readText(path);
     if (text !== undefined) return parse(text, path, include);
-    return path === `${siteFolder}/default.conf` && !disk.mountPoints.includes(siteFolder) ? defaultSite : [];
+    return path === siteFile && !isOriginal(mainFile) && !disk.mountPoints.includes(siteFolder) ? defaultSite : [];
   };
   const include = (pattern: string): readonly Directive[] => {
     const [folder = '', suffix] = (pattern.startsWith('/') ? pattern : `/etc/nginx/${pattern}`).split('/*');

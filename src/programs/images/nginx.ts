@@ -9,31 +9,11 @@ import type { Task } from '../../kernel/task.ts';
 import { DnsError, resolve } from '../../wire/dns-resolver.ts';
 import { HttpClient } from '../../wire/http-client.ts';
 import { formatReason } from '../../wire/http-text.ts';
-import {
-  type Directive,
-  documentRoot,
-  findLocation,
-  findServer,
-  mainFile,
-  named,
-  NginxError,
-  portsOf,
-  readHttpBlock,
-} from './nginx-config.ts';
+import { type Directive, findLocation, findServer, named, NginxError, portsOf, readHttpBlock } from './nginx-config.ts';
+import { documentRoot, mainFile, welcome } from './nginx-files.ts';
 
 /** `nginx -s reload` leaves the new configuration here for the running server. The ports stay as they are. */
 const reloadFile = '/run/nginx.reload';
-
-const welcome = `<!DOCTYPE html>
-<html>
-<head>
-<title>Welcome to nginx!</title>
-</head>
-<body>
-<h1>Welcome to nginx!</h1>
-</body>
-</html>
-`;
 
 interface Config {
   readonly http: readonly Directive[];

@@ -24,6 +24,8 @@ export interface KnownImage {
   readonly env?: Readonly<Record<string, string>>;
   /** Number of the user that it runs as; root when absent. */
   readonly user?: number;
+  /** Its files beyond those of its base system: path -> text. */
+  readonly files?: Readonly<Record<string, string>>;
   readonly server?: ServerDescription;
 }
 

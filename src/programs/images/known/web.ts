@@ -1,6 +1,7 @@
 // Web servers, proxies and web applications.
 import type { KnownImage } from './known-image.ts';
 import { alpine, debian, ubuntu } from './tags.ts';
+import { nginxFiles } from '../nginx-files.ts';
 
 const linux = [alpine, debian, ubuntu];
 const nginxTags = { versions: '1.7..1.31', flavours: [alpine, debian, 'slim', 'perl', 'otel', 'mainline', 'stable'] };
@@ -14,6 +15,7 @@ export const web: readonly KnownImage[] = [
     tags: nginxTags,
     megabytes: 72,
     program: 'nginx',
+    files: nginxFiles,
     versionVariable: 'NGINX_VERSION',
     newest: '1.29.3',
   },
