@@ -78,3 +78,18 @@ it("containers share their image's files, but not their changes", () => {
   expect(inWeb('shared', 'cat /etc/os-release')).toBe(sh('ssh w1-k8s cat /etc/os-release'));
   expect(sh('for n in 1 2 3; do ssh w$n-k8s find /run/containerd; done; true')).not.toContain('nginx.conf');
 });
+
+it('/proc and netstat show the processes of the same namespace', () => {
+  expect(inWeb('shared', 'cat /proc/$(pidof sleep)/cmdline')).toBe('sleep\u00009999\0');
+  expect(inWeb('shared', 'head -1 /proc/$(pidof sleep)/root/etc/passwd')).toContain('/bin/sh');
+  expect(ask(`kubectl exec shared -c shell -- sh -c 'cat /proc/$(pidof nginx)/environ'`)).toContain('Permission denied');
+  expect(inWeb('apart', 'netstat -tlnp')).toMatch(/ 1\/nginx\n/);
+  expect(sh('kubectl exec apart -c shell -- netstat -tlnp')).toMatch(/LISTEN +-\n/);
+});
+
+it('uname agrees with the Node, and chroot enters the node', () => {
+  expect(sh('kubectl get nodes -o wide')).toContain(inWeb('apart', 'uname -r').trim());
+  const [pod] = /node-debugger\S+/.exec(sh('kubectl debug node/w1-k8s --image=busybox -- sleep 99; sleep 10')) ?? [];
+  expect(sh(`echo crictl ps | kubectl exec -i ${pod} -- chroot /host`)).toContain('kube-proxy');
+  expect(inWeb('apart', 'chroot / crictl ps')).toContain('cannot change root');
+});

@@ -7,6 +7,7 @@ export interface VisibleProcess {
   readonly pid: number;
   /** 0 if the parent is outside the namespace. */
   readonly parentPid: number;
+  readonly machinePid: number;
   readonly uid: number;
   readonly command: string;
   readonly args: readonly string[];
@@ -19,6 +20,8 @@ export interface VisibleProcess {
 export interface Proc {
   /** The caller's own number in its namespace. */
   readonly pid: number;
+  /** As `uname -r` prints it. Containers run on the machine's kernel. */
+  readonly kernelRelease: string;
   /** The whole machine's, whatever limits a container has. */
   hardware(): { readonly cores: number; readonly memoryBytes: number; readonly usedBytes: number };
   /** Those in the caller's PID namespace, oldest first. The machine's namespace sees all. */

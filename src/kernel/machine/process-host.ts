@@ -1,6 +1,7 @@
 // The parts of the Host that a process sees. Classes rather than literals: every container has such a host, and a literal's closures and
 // getters would be some five kilobytes for each.
 import type {
+  ChildOptions,
   Clock,
   Connection,
   DialOptions,
@@ -25,7 +26,7 @@ import { pickDefined } from '../pick-defined.ts';
 import type { Proc, VisibleProcess } from '../proc.ts';
 import { createRandom } from '../random.ts';
 import type { Task, TaskHandle, Wait } from '../task.ts';
-import { DiskView } from './disk-view.ts';
+import { ProcessDisk } from './process-disk.ts';
 import type { SimProcess } from './process.ts';
 
 export function hostOf(process: SimProcess, incarnation: number): PrivilegedHost {
@@ -41,7 +42,7 @@ export function hostOf(process: SimProcess, incarnation: number): PrivilegedHost
     clock: new ProcessClock(process),
     random: createRandom(machine.world.seed, machine.name, process.name, incarnation),
     network: new ProcessNetwork(process),
-    disk: new DiskView(machine.disk, options, process),
+    disk: new ProcessDisk(process),
     tasks: new ProcessTasks(process),
     trace: new ProcessTrace(process),
     signals: new ProcessSignals(process),
@@ -49,7 +50,7 @@ export function hostOf(process: SimProcess, incarnation: number): PrivilegedHost
     output: new ProcessOutput(process),
     input: new ProcessInput(process),
     usage: process.usage,
-    spawnChild: (child) => machine.spawn({ ...inheritedOptions(options), ...child, env: child.env ?? options.env ?? {} }, process.pid),
+    spawnChild: (child) => machine.spawn(childOptions(options, child), process.pid),
     os: options.privileged === true ? machine.operatingSystem(process) : noOperatingSystem,
   };
 }
@@ -69,6 +70,16 @@ function inheritedOptions(parent: SpawnOptions): Omit<SpawnOptions, 'program'> {
     'user',
     'privileged',
   ]);
+}
+
+function childOptions(parent: SpawnOptions, { chroot, ...child }: ChildOptions): SpawnOptions {
+  const options = { ...inheritedOptions(parent), ...child, env: child.env ?? parent.env ?? {} };
+  if (chroot === undefined) return options;
+  const mount = parent.mounts?.find(({ path, source }) => path === chroot && source === '/');
+  if ((parent.user?.uid ?? 0) !== 0) throw new Error('Operation not permitted');
+  if (mount === undefined) throw new Error("Terrarium enters only a mount of the node's root");
+  // Root reaches the sockets of systemd and the runtime there, which amounts to privilege.
+  return { ...options, root: '/', mounts: [], imageFiles: undefined, readOnlyRoot: mount.readOnly === true, privileged: true };
 }
 
 abstract class Part {
@@ -175,6 +186,9 @@ class ProcessProc extends Part implements Proc {
   get pid(): number {
     return this.numberOf(this.process.pid, this.members());
   }
+  get kernelRelease(): string {
+    return String(this.process.machine.disk.read('/proc/sys/kernel/osrelease') ?? '6.12.48+deb13-amd64').trim();
+  }
   hardware() {
     const { cores, memoryBytes, table } = this.process.machine;
     return { cores, memoryBytes, usedBytes: [...table.values()].reduce((sum, { usage }) => sum + usage.memoryBytes, 0) };
@@ -187,6 +201,7 @@ class ProcessProc extends Part implements Proc {
       return {
         pid,
         parentPid: this.numberOf(member.parentPid, members),
+        machinePid: member.pid,
         uid,
         command: member.host.argv0,
         args: member.options.args ?? [],

@@ -128,6 +128,6 @@ export function readConfig(
     providerId: file.providerID ?? flags.get('provider-id'),
     version: imageVersion(host, packageVersion(host.disk, 'kubelet')),
     osImage: /^PRETTY_NAME="(.*)"/m.exec(host.disk.readText('/etc/os-release') ?? '')?.[1] ?? 'Debian GNU/Linux 13 (trixie)',
-    kernelVersion: host.disk.readText('/proc/sys/kernel/osrelease')?.trim() ?? '6.12.48+deb13-amd64',
+    kernelVersion: host.proc.kernelRelease,
   };
 }

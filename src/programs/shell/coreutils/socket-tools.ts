@@ -1,5 +1,5 @@
 // netstat and ss: list the open ports and connections.
-import type { Program, SocketStatus } from '../../../kernel/host.ts';
+import type { Host, Program, SocketStatus } from '../../../kernel/host.ts';
 import { simple } from './applet.ts';
 
 const numeric = (address: string): string => address.replace(/^localhost:/, '127.0.0.1:');
@@ -25,6 +25,12 @@ const stateOf = ({ transport, remote }: SocketStatus, listening: string, establi
   return transport === 'tcp' ? listening : '';
 };
 
+/** Undefined if the owner is in another PID namespace. */
+function ownerOf({ proc }: Host, socket: SocketStatus): { readonly pid: number; readonly name: string } | undefined {
+  const owner = proc.processes().find(({ machinePid }) => machinePid === socket.pid);
+  return owner && { pid: owner.pid, name: owner.command.replace(/^.*\//, '') };
+}
+
 const netstat = simple('netstat', (host, args) => {
   const letters = lettersOf(args);
   const showsOwners = letters.includes('p');
@@ -35,12 +41,13 @@ const netstat = simple('netstat', (host, args) => {
       `Proto Recv-Q Send-Q Local Address           Foreign Address         State       ${ownerHeading}\n`,
   );
   for (const socket of choose(host.network.sockets(), letters)) {
-    const { transport, local, remote, pid, process } = socket;
-    const owner = showsOwners ? `${pid}/${process}` : '';
+    const { transport, local, remote } = socket;
+    const process = ownerOf(host, socket);
+    const owner = process === undefined ? '-' : `${process.pid}/${process.name}`;
     const stateCell = stateOf(socket, 'LISTEN', 'ESTABLISHED').padEnd(11);
     host.output.write(
       `${transport.padEnd(5)}      0      0 ${numeric(local).padEnd(23)} ` +
-        `${numeric(remote ?? '0.0.0.0:*').padEnd(23)} ${stateCell} ${owner}\n`,
+        `${numeric(remote ?? '0.0.0.0:*').padEnd(23)} ${stateCell} ${showsOwners ? owner : ''}\n`,
     );
   }
   return 0;
@@ -53,8 +60,9 @@ const ss = simple('ss', (host, args) => {
     `${(cells[3] ?? '').padEnd(7)}${(cells[4] ?? '').padStart(21)} ${(cells[5] ?? '').padStart(21)} ${cells[6] ?? ''}\n`;
   host.output.write(row(['Netid', 'State', 'Recv-Q', 'Send-Q', 'Local Address:Port', 'Peer Address:Port', 'Process']));
   for (const socket of choose(host.network.sockets(), letters)) {
-    const { transport, local, remote, pid, process } = socket;
-    const owner = letters.includes('p') ? `users:(("${process}",pid=${pid},fd=3))` : '';
+    const { transport, local, remote } = socket;
+    const process = ownerOf(host, socket);
+    const owner = letters.includes('p') && process !== undefined ? `users:(("${process.name}",pid=${process.pid},fd=3))` : '';
     host.output.write(
       row([transport, stateOf(socket, 'LISTEN', 'ESTAB') || 'UNCONN', '0', '0', numeric(local), numeric(remote ?? '0.0.0.0:*'), owner]),
     );

@@ -267,9 +267,8 @@ export const systemTools: readonly Program[] = [
 ];
 
 function unameText(host: Host, args: readonly string[]): string {
-  if (args.includes('-a')) return `Linux ${host.hostname} 6.12.0-terrarium #1 SMP x86_64 GNU/Linux`;
-  if (args.includes('-r')) return '6.12.0-terrarium';
-  if (args.includes('-m')) return 'x86_64';
-  if (args.includes('-n')) return host.hostname;
-  return 'Linux';
+  const { flags } = getopt(args, '');
+  const parts = { s: 'Linux', n: host.hostname, r: host.proc.kernelRelease, v: '#1 SMP', m: 'x86_64', o: 'GNU/Linux' };
+  const chosen = Object.entries(parts).filter(([letter]) => flags.has('a') || flags.has(letter));
+  return chosen.map(([, text]) => text).join(' ') || parts.s;
 }

@@ -1,0 +1,46 @@
+// A process's disk with /proc/PID/cmdline, environ and root, for reading. They are computed on demand, and `ls /proc` omits them.
+import type { Host } from '../host.ts';
+import { DiskView } from './disk-view.ts';
+import type { SimProcess } from './process.ts';
+
+const terminated = (words: readonly string[]): string => words.map((word) => `${word}\0`).join('');
+
+export class ProcessDisk extends DiskView {
+  private readonly process: SimProcess;
+
+  constructor(process: SimProcess) {
+    super(process.machine.disk, process.options, process);
+    this.process = process;
+  }
+
+  /** Splits `/proc/PID/ENTRY/REST`. Undefined for other paths, and for processes that this one cannot see. */
+  private entryAt(path: string): { host: Host; args: readonly string[]; name: string; rest: string; isOpen: boolean } | undefined {
+    if (!path.startsWith('/proc/')) return undefined;
+    const [, number, name = '', rest = '/'] = /^\/proc\/(\d+)\/(cmdline$|environ$|root)(\/.*)?$/.exec(path) ?? [];
+    const { proc, user } = this.process.host;
+    const found = proc.processes().find(({ pid }) => pid === Number(number));
+    if (found === undefined) return undefined;
+    const isOpen = name === 'cmdline' || user.uid === 0 || user.uid === found.uid;
+    return { host: this.process.machine.process(found.machinePid).host, args: found.args, name, rest, isOpen };
+  }
+
+  override mayRead(path: string): boolean {
+    const entry = this.entryAt(path);
+    return entry === undefined ? super.mayRead(path) : entry.isOpen && entry.host.disk.mayRead(entry.rest);
+  }
+
+  override read(path: string): unknown {
+    const entry = this.entryAt(path);
+    if (entry === undefined) return super.read(path);
+    const { disk, argv0, env } = entry.host;
+    if (entry.name === 'root') return disk.read(entry.rest);
+    if (entry.name === 'cmdline') return terminated([argv0.replace(/^images\//, ''), ...entry.args]);
+    return terminated(Object.entries(env).flatMap(([name, value]) => (name.startsWith('TERRARIUM_') ? [] : `${name}=${value}`)));
+  }
+
+  override list(folder: string): readonly string[] {
+    const entry = this.entryAt(folder);
+    if (entry?.name !== 'root' || !entry.isOpen) return super.list(folder);
+    return entry.host.disk.list(entry.rest).map((path) => folder.replace(/root.*/, 'root') + path);
+  }
+}
