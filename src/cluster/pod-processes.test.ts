@@ -93,3 +93,16 @@ it('uname agrees with the Node, and chroot enters the node', () => {
   expect(sh(`echo crictl ps | kubectl exec -i ${pod} -- chroot /host`)).toContain('kube-proxy');
   expect(inWeb('apart', 'chroot / crictl ps')).toContain('cannot change root');
 });
+
+it.each([
+  ['ssh w1-k8s iptables -t nat -nL KUBE-SERVICES', /\(2 references\)[^]*tcp  --  0.0.0.0\/0 +10.96.0.1 +\/\* .* \*\/ tcp dpt:443\n/],
+  ['ssh w1-k8s iptables -L NONE', /No chain/],
+  ['ssh w1-k8s crictl stats', /kube-proxy +\d+\.\d\d +[\d.]+MB/],
+  [`ssh w1-k8s 'crictl inspect $(crictl ps -q --name kube-proxy)'`, /"pid": \d{3}[^]*CONTAINER_RUNNING/],
+  ['ssh w1-k8s containerd --version', /^containerd .* 2\./],
+  ['ssh w1-k8s df', /sda1/],
+  ['kubectl run redis --image=redis -- --version; sleep 15; kubectl logs redis', /Redis server v=/],
+  [`kubectl exec apart -c web -- sh -c 'ulimit -n; ulimit -n 4096; sh -c "ulimit -n"; ulimit -n 5000'`, /^1024\n4096\n.*not permitted/],
+])('%s', (line, expected) => {
+  expect(ask(line)).toMatch(expected);
+});

@@ -20,10 +20,14 @@ type Request<Method extends keyof CriMethods> = CriMethods[Method][0];
 
 export const containerd: Program = {
   name: 'containerd',
-  *main(host: Host) {
+  *main(host: Host, args) {
     const privileged = host as PrivilegedHost;
     const installed = installedRuntime(host.disk);
     const config = parseRuntimeConfig(installed, host.disk.readText(installed.configPath));
+    if (args.includes('--version') && config.runtimeName === 'containerd') {
+      host.output.write(`containerd github.com/containerd/containerd/v2 ${config.runtimeVersion}\n`);
+      return 0;
+    }
     const runtime = new Runtime(privileged, config);
     runtime.recover();
     host.usage.memoryBytes = 60 << 20;

@@ -12,6 +12,7 @@ import type { Streams } from './streams.ts';
 import { test } from './test-builtin.ts';
 import { unescape } from './escapes.ts';
 import { declareVariables, exportVariables, read } from './variable-builtins.ts';
+import { ulimit } from './ulimit-builtin.ts';
 
 export type Builtin = (shell: Shell, args: readonly string[], streams: Streams) => Task<ExitCode>;
 
@@ -108,6 +109,7 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
       return 0;
     }),
   ],
+  ['ulimit', plain(ulimit)],
   ['umask', plain(() => 0)],
   [
     'type',

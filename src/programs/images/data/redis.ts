@@ -215,6 +215,10 @@ function logTime(wallMs: number): string {
 const redisServerNamed = (name: string): Program => ({
   name: imageProgram(name),
   *main(host, args) {
+    if (args[0] === '--version' || args[0] === '-v') {
+      host.output.write(`Redis server v=${host.env['TERRARIUM_VERSION'] ?? '8.8.0'} sha=00000000:0 malloc=jemalloc-5.3.0 bits=64\n`);
+      return 0;
+    }
     host.usage.memoryBytes = 8_000_000;
     try {
       return yield* new RedisServer(host, readSettings(host, args)).run();

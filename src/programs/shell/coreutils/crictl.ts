@@ -8,6 +8,7 @@ import { osOf } from '../shell.ts';
 import { applet, getopt, type Options } from './applet.ts';
 import { installedRuntime } from '../../../wire/runtimes.ts';
 import { age, type CallRuntime, runtimeCaller, newestFirst, printLog, RuntimeError, size, table } from '../../../client/runtime-cli.ts';
+import { formatTime } from '../../../api/meta/time.ts';
 
 const shortId = (id: string): string => id.replace(/^sha256:/, '').slice(0, 13);
 
@@ -52,6 +53,11 @@ function* run(host: Host, ask: CallRuntime, verb: string, ids: readonly string[]
       host.output.write(`Version:  0.1.0\nRuntimeName:  ${runtimeName}\nRuntimeVersion:  ${runtimeVersion}\nRuntimeApiVersion:  v1\n`);
       return 0;
     }
+    case 'stats':
+      return yield* showStats(host, ask, ids[0] ?? '');
+    case 'inspect':
+      host.output.write(`${JSON.stringify(inspect(yield* findContainer(ask, ids[0] ?? '')), undefined, 2)}\n`);
+      return 0;
     case 'logs':
       return yield* showLogs(host, ask, ids[0] ?? '', options);
     case 'exec': {
@@ -70,7 +76,8 @@ function* run(host: Host, ask: CallRuntime, verb: string, ids: readonly string[]
       return 0;
     default:
       host.output.error(
-        'crictl knows here: ps [-a] [-q] [--name NAME], pods, images, version, logs [-f] [--tail=N] ID, exec ID COMMAND, stop ID\n',
+        'crictl knows here: ps [-a] [-q] [--name NAME], pods, images, version, stats [ID], inspect ID, ' +
+          'logs [-f] [--tail=N] ID, exec ID COMMAND, stop ID\n',
       );
       return 1;
   }
@@ -150,4 +157,43 @@ function* findContainer(ask: CallRuntime, id: string): Task<ContainerStatus> {
 function* showLogs(host: Host, ask: CallRuntime, id: string, { flags, values }: Options): Task<number> {
   const { logPath } = yield* findContainer(ask, id);
   return yield* printLog(host, logPath, Number(values.get('tail') ?? Infinity), flags.has('f') || flags.has('follow'));
+}
+
+/** CPU use is measured over one second. */
+function* showStats(host: Host, ask: CallRuntime, prefix: string): Task<number> {
+  const { stats: before } = yield* ask('RuntimeService/ListContainerStats', {});
+  yield* host.clock.sleep(1000);
+  const { stats } = yield* ask('RuntimeService/ListContainerStats', {});
+  const { containers } = yield* ask('RuntimeService/ListContainers', {});
+  const rows = stats.flatMap(({ id, cpuMs, memoryBytes, diskBytes }) => {
+    const name = containers.find((each) => each.id === id)?.metadata.name ?? '';
+    const percent = (cpuMs - (before.find((each) => each.id === id)?.cpuMs ?? 0)) / 10;
+    return id.startsWith(prefix) ? [[shortId(id), name, percent.toFixed(2), size(memoryBytes), size(diskBytes)]] : [];
+  });
+  table(host, [['CONTAINER', 'NAME', 'CPU %', 'MEM', 'DISK'], ...rows]);
+  return 0;
+}
+
+function inspect(container: ContainerStatus): object {
+  const { id, metadata, state, exitCode, reason, message, image, imageRef, labels, logPath } = container;
+  const time = (ms: number): string => (ms === 0 ? '0001-01-01T00:00:00Z' : formatTime(ms));
+  const [createdAt, startedAt, finishedAt] = [container.createdAtMs, container.startedAtMs, container.finishedAtMs].map(time);
+  return {
+    info: { pid: container.pid, sandboxID: container.podSandboxId },
+    status: {
+      createdAt,
+      exitCode,
+      finishedAt,
+      id,
+      image: { image },
+      imageRef,
+      labels,
+      logPath,
+      message,
+      metadata,
+      reason,
+      startedAt,
+      state,
+    },
+  };
 }

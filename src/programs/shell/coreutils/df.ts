@@ -17,7 +17,9 @@ const root: FileSystem = { name: 'overlay', path: '/', size: rootDisk.sizeBytes 
 
 function fileSystems(disk: Disk): readonly FileSystem[] {
   const allocated = disk.list('/').reduce((sum, path) => sum + (disk.attributes(path).allocatedBytes ?? 0), 0);
-  const found: FileSystem[] = [{ ...root, used: Math.min(root.size, root.used + Math.ceil(allocated / 1024)) }];
+  // Only containers have mounts.
+  const name = disk.mountPoints.length === 0 ? '/dev/sda1' : root.name;
+  const found: FileSystem[] = [{ ...root, name, used: Math.min(root.size, root.used + Math.ceil(allocated / 1024)) }];
   for (const path of [...disk.mountPoints].sort()) {
     const { sizeBytes } = disk.attributes(path);
     if (sizeBytes === undefined) continue;

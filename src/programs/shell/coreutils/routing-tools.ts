@@ -4,6 +4,7 @@ import { clusterIps, iptablesBesideIpvs, renderRules } from '../../../wire/servi
 import { osOf } from '../shell.ts';
 import { getopt, simple } from './applet.ts';
 import { sha256Hex } from '../../../api/meta/sha256.ts';
+import { listChains } from './iptables-list.ts';
 
 const ip = simple('ip', (host, args) => {
   const [what = 'addr', verb = '', ...rest] = args.filter((arg) => !arg.startsWith('-') && arg !== 'dev' && arg !== 'name');
@@ -115,9 +116,14 @@ export const routingTools: readonly Program[] = [
   rulesTool('iptables-save', (os, args) => iptablesText(os, getopt(args, 't:').values.get('t'))),
   rulesTool('iptables', (os, args) => {
     const { flags, values, operands } = getopt(args, 't:');
-    if (!flags.has('S')) return readOnly('iptables -t nat -S [CHAIN], or iptables-save');
+    const table = values.get('t') ?? 'filter';
+    if (flags.has('L') || flags.has('list')) {
+      const text = listChains(table, iptablesText(os, table), operands[0], flags.has('line-numbers'));
+      return text || { error: 'iptables: No chain/target/match by that name.' };
+    }
+    if (!flags.has('S')) return readOnly('iptables -t nat -L|-S [CHAIN], or iptables-save');
     const prefix = ['-A', ...operands, ''].join(' ');
-    return iptablesText(os, values.get('t') ?? 'filter')
+    return iptablesText(os, table)
       .split(/^/m)
       .filter((line) => line.startsWith(prefix))
       .join('');
