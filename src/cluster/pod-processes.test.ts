@@ -91,6 +91,7 @@ it('uname agrees with the Node, and chroot enters the node', () => {
   expect(sh('kubectl get nodes -o wide')).toContain(inWeb('apart', 'uname -r').trim());
   const [pod] = /node-debugger\S+/.exec(sh('kubectl debug node/w1-k8s --image=busybox -- sleep 99; sleep 10')) ?? [];
   expect(sh(`echo crictl ps | kubectl exec -i ${pod} -- chroot /host`)).toContain('kube-proxy');
+  expect(sh(`echo exit | kubectl exec -it ${pod} -- chroot /host bash`)).toContain('root@w1-k8s:/#');
   expect(inWeb('apart', 'chroot / crictl ps')).toContain('cannot change root');
 });
 

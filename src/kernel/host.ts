@@ -60,6 +60,8 @@ export interface User {
 
 export interface ChildOptions {
   readonly program: string;
+  /** A mount of the machine's root, which becomes the child's root. */
+  readonly chroot?: string;
   readonly args?: readonly string[];
   readonly argv0?: string;
   /** Default: the parent's. */

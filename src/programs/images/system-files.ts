@@ -11,7 +11,9 @@ const onDebian = new Set('nginx httpd redis postgres memcached haproxy python no
 
 /** The release that a tag names by code name or version. `latest` is the first. */
 function findRelease(releases: Files, tag: string): readonly [string, string] | undefined {
-  return Object.entries(releases).find(([name, version]) => tag === 'latest' || tag.includes(name) || tag.startsWith(version));
+  return Object.entries(releases).find(
+    ([name, version]) => /^(latest|rolling|devel)$/.test(tag) || tag.includes(name) || tag.startsWith(version),
+  );
 }
 
 function accounts(shell: string, noLogin: string, noGroup: string): Files {

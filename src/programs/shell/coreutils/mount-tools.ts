@@ -1,5 +1,5 @@
 // mount and umount for tmpfs, and nsenter and chroot, with which a container runs a command on its node.
-import type { ChildOptions, Host, Program } from '../../../kernel/host.ts';
+import type { ChildOptions, Host, ProcessHandle, Program } from '../../../kernel/host.ts';
 import { absolutePath, isFolder } from '../files.ts';
 import { osOf } from '../shell.ts';
 import { applet, getopt, simple } from './applet.ts';
@@ -33,31 +33,36 @@ const umount = simple('umount', (host, args) => {
   return isDone ? 0 : fail(host, `umount: can't unmount ${target}: ${isDone === false ? 'Invalid argument' : 'Operation not permitted'}`);
 });
 
-/** Options for a child that runs a command, or else a shell, on this process's input and output. Cancel `feeder` when it has ended. */
-function attached(host: Host, words: readonly string[]) {
+/** Runs a command, or else a shell, on this process's input and output. */
+function* runAttached(host: Host, words: readonly string[], spawn: (options: ChildOptions) => ProcessHandle): Task<number> {
   const input = host.tasks.mailbox<string>();
   function* feed(): Task<void> {
     for (let text = yield* host.input.read(); text !== undefined; text = yield* host.input.read()) input.put(text);
     input.close();
   }
-  const options: ChildOptions = {
-    program: 'sh',
-    args: words.length === 0 ? [] : ['-c', '"$@"', 'sh', ...words],
-    env: { ...host.env, PWD: '/' },
+  const isShell = /^((\S*\/)?(ba)?sh)?$/.test(words.join(' '));
+  const terminal = isShell && host.env['TERM'] !== undefined ? { TERRARIUM_TTY: '1' } : {};
+  const child = spawn({
+    program: isShell && words[0]?.endsWith('bash') ? 'bash' : 'sh',
+    args: isShell ? [] : ['-c', '"$@"', 'sh', ...words],
+    env: { ...host.env, ...terminal, PWD: '/' },
     input,
     onOutput: (stream, text) => host.output[stream === 'stdout' ? 'write' : 'error'](text),
-  };
-  return { options, feeder: host.tasks.spawn('input', feed()) };
+  });
+  const feeder = host.tasks.spawn('input', feed());
+  try {
+    return (yield* child.wait()).code;
+  } finally {
+    feeder.cancel();
+    child.signal('SIGTERM');
+  }
 }
 
 const chroot = applet('chroot', function* (host, [folder = '', ...words]) {
-  const { options, feeder } = attached(host, words);
   try {
-    return (yield* host.spawnChild({ ...options, chroot: absolutePath(host, folder) }).wait()).code;
+    return yield* runAttached(host, words, (options) => host.spawnChild({ ...options, chroot: absolutePath(host, folder) }));
   } catch (error) {
     return fail(host, `chroot: cannot change root directory to '${folder}': ${(error as Error).message}`);
-  } finally {
-    feeder.cancel();
   }
 });
 
@@ -67,12 +72,7 @@ const nsenter = applet('nsenter', function* (host, args) {
   const at = args.findIndex((arg) => !/^(-|\d+$)/.test(arg));
   if (os === undefined) return fail(host, 'nsenter: setns(): Operation not permitted');
   if (at < 0 || !/(^|\D)1(\D|$)/.test(args.slice(0, at).join(' '))) return fail(host, 'usage: nsenter -t 1 -a -- COMMAND');
-  const { options, feeder } = attached(host, args.slice(at));
-  try {
-    return (yield* os.spawn({ ...options, privileged: true }).wait()).code;
-  } finally {
-    feeder.cancel();
-  }
+  return yield* runAttached(host, args.slice(at), (options) => os.spawn({ ...options, privileged: true }));
 });
 
 export const mountTools: readonly Program[] = [mount, umount, nsenter, chroot];
