@@ -60,6 +60,8 @@ export interface User {
 
 export interface ChildOptions {
   readonly program: string;
+  /** A mount of the machine's root, which becomes the child's root. */
+  readonly chroot?: string;
   readonly args?: readonly string[];
   readonly argv0?: string;
   /** Default: the parent's. */
@@ -208,6 +210,8 @@ export interface SpawnOptions {
     /** Whether later mounts below it are passed on. Default: None. */
     readonly propagation?: 'None' | 'HostToContainer' | 'Bidirectional';
   }[];
+  /** Files that show in `root` until they are overwritten or removed, like the lower layer of an overlay: path -> text. */
+  readonly imageFiles?: Readonly<Record<string, string>> | undefined;
   /** Makes everything outside the mounts read-only. */
   readonly readOnlyRoot?: boolean;
   /** Processes with the same value see only each other. Default: the machine's namespace. */

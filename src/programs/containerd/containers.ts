@@ -81,6 +81,11 @@ export class Containers {
     this.#rejectDuplicate(sandbox, config);
     yield* simulateLatency(this.#host, this.#config, 20, 20);
     const id = this.#host.random.hex(64);
+    const target = config.targetId === undefined ? undefined : this.#store.container(config.targetId);
+    if (target !== undefined && target.state !== 'CONTAINER_RUNNING') {
+      const why = `invalid target container: container "${target.id}" is not running - in state ${target.state}`;
+      throw new RpcFailure('Unknown', `failed to generate container "${id}" spec: ${why}`);
+    }
     const record: ContainerRecord = {
       id,
       sandboxId,
@@ -92,6 +97,7 @@ export class Containers {
       args: 'problem' in command ? [] : command.args,
       ...definedFields({ argv0: 'problem' in command || command.argv0 === undefined ? undefined : command.argv0 }),
       imageEnv: found.image.env ?? {},
+      imageFiles: found.image.files,
       ...imageUserOf(found.image, config),
       ...imageGroupsOf(found.image, config),
       ...(isStandIn ? {} : computeImageFacts(this.#host.disk, found.image, config)),
@@ -108,7 +114,6 @@ export class Containers {
       ...omitEmpty({ isStandIn }),
     };
     this.#store.saveContainer(record);
-    for (const [path, text] of Object.entries(found.image.files ?? {})) this.#host.disk.write(rootOf(id) + path, text);
     if (found.image.isStandIn === true) unpackNamedFiles(this.#host.disk, rootOf(id), record.config);
     if (config.resources !== undefined) this.#writeCgroup(id, config.resources);
     else if (!this.#host.disk.exists(cgroupOf(unlimited)))
@@ -156,7 +161,7 @@ export class Containers {
       ...definedFields({ argv0: record.argv0 }),
       name: sandbox.config.hostNetwork ? record.config.metadata.name : `${record.config.metadata.name}/${sandbox.config.metadata.name}`,
       ...computeProcessSpec(record, sandbox),
-      isInit: record.config.sharesPids === undefined,
+      isInit: record.config.sharesPids === undefined && record.config.targetId === undefined,
       ...definedFields({
         privileged: record.config.isNetworkAdmin === true && sandbox.config.hostNetwork ? true : undefined,
         input: live.input,
@@ -265,6 +270,7 @@ export class Containers {
     disk.remove(containerPath(id));
     if (record.config.resources !== undefined) disk.remove(cgroupOf(id));
     for (const path of disk.list(rootOf(id))) disk.remove(path);
+    disk.remove(`${rootOf(id)}.removed`);
     this.#store.announce('DELETED', record);
   }
 
