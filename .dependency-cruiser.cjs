@@ -46,7 +46,7 @@ module.exports = {
       to: { path: '^src/attach/write\\.ts$' },
     },
     mayImport('ui', ['actions', 'api', 'scene', 'lesson', 'attach'], {
-      toNot: ['^src/session/(protocol|page-protocol|link|opening|worker\\.main)\\.ts', kernelTypes],
+      toNot: ['^src/session/(protocol|page-protocol|link|encode-link|opening|worker\\.main)\\.ts', kernelTypes],
       fromNot: ['^src/ui/dev/'],
     }),
     {
