@@ -25,13 +25,14 @@ export async function keepPlace(): Promise<void> {
   if (own !== undefined) viewStore.setState({ ownCluster: { run: own.run, atMs: own.momentMs ?? 0 } });
   let saved = '';
   const save = async (): Promise<void> => {
+    // Loaded even when there is nothing to save, so that the first command does not pay for it.
+    const { encodeLink } = await import('../../session/encode-link.ts');
     const { inputs, endMs, isRecorded, phase } = runStore.getState();
     if (isRecorded || phase !== 'live') return;
     const { ownCluster } = viewStore.getState();
     if (inputs === 0 && ownCluster === undefined) return forgetPlace();
     const { told } = storyStore.getState();
     const run = await session.query<Run>({ query: 'run' });
-    const { encodeLink } = await import('../../session/encode-link.ts');
     const place = JSON.stringify({
       link: encodeLink({ run, momentMs: endMs }),
       ownLink: ownCluster && encodeLink({ run: ownCluster.run, momentMs: ownCluster.atMs }),
