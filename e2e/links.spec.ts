@@ -14,17 +14,19 @@ test('a shared link opens the same run at the same moment', async ({ terrarium, 
   await terrarium.picture();
   await expect(terrarium.pods('ready', 'default/shared-')).toHaveCount(2, { timeout: 60_000 });
   await terrarium.press('page:time.pause');
-  await page.getByRole('button', { name: terrarium.t('page:time.play'), exact: true }).waitFor();
-  const now = await page.locator('[data-clock]').textContent();
-  const names = await terrarium
-    .pods('ready', 'default/shared-')
-    .evaluateAll((pods) => pods.map((pod) => pod.getAttribute('aria-label')).sort());
   if (terrarium.phone) await terrarium.tab('more');
   await terrarium.press('header.share');
   const link = await page.locator('[data-share-text="link"]').inputValue();
   expect(link.startsWith(`${baseURL}/#run=`)).toBe(true);
   await page.getByRole('tab', { name: terrarium.t('panels:share.embed') }).click();
   await expect(page.locator('[data-share-text="embed"]')).toHaveValue(/<iframe src="[^"]*\?embed=v1#run=/);
+  await page.keyboard.press('Escape');
+  await terrarium.picture();
+  await expect(terrarium.pods('ready', 'default/shared-')).toHaveCount(2);
+  const now = await page.locator('[data-clock]').textContent();
+  const names = await terrarium
+    .pods('ready', 'default/shared-')
+    .evaluateAll((pods) => pods.map((pod) => pod.getAttribute('aria-label')).sort());
 
   const other = await browser.newPage({ baseURL: baseURL ?? '', serviceWorkers: 'block' });
   await other.goto(link);
