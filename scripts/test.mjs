@@ -1,6 +1,6 @@
 // The whole proof: `npm test`. Stages run side by side, one for each core, those first that fail fastest. `-- --only unit,e2e` runs some of
-// them, by the beginnings of their names; `--quick` what everyday work needs. The slowest parts are named at the end; the last line counts
-// everything.
+// them, by the beginnings of their names; `--quick` what everyday work needs. The end names the slowest parts and repeats what failed; the
+// last line counts everything.
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -193,6 +193,17 @@ function noteParts(name, text) {
     parts.push([Number(amount) * { ms: 0.001, s: 1, m: 60 }[unit], `${name}: ${title}`]);
 }
 
+/** A CI service may keep only the end of a log, so the end repeats these lines. */
+const failures = [];
+function noteFailure(name, text) {
+  const lines = text.split('\n').filter((line) => line.trim() !== '');
+  // Playwright numbers its failures, and the other runners mark them. All end with a summary.
+  const first = lines.findIndex((line) => /^\s*(1\) \[|FAIL\b)/.test(line));
+  const report = lines.slice(first < 0 ? -50 : first);
+  if (report.length > 50) report.splice(35, report.length - 50, '...');
+  failures.push(`\nwhat failed in ${name}`, ...report);
+}
+
 async function play(stage) {
   const start = Date.now();
   console.log(`== ${stage.name} begins`);
@@ -201,6 +212,7 @@ async function play(stage) {
   const counted = stage.count?.(text) ?? { passed: status === 0 ? 1 : 0, failed: status === 0 ? 0 : 1 };
   if (counted.failed === 0 && (status !== 0 || (counted.passed === 0 && !counted.skipped))) counted.failed = 1;
   noteParts(stage.name, text);
+  if (counted.failed > 0) noteFailure(stage.name, text);
   keep(stage, secondsSince(start), counted);
 }
 
@@ -227,6 +239,7 @@ while (waiting.length > 0 || running.size > 0) {
 
 console.log('\nthe slowest parts');
 for (const [seconds, name] of parts.sort(([a], [b]) => b - a).slice(0, 12)) console.log(`${seconds.toFixed(1).padStart(8)} s  ${name}`);
+for (const line of failures) console.log(line);
 console.log('\nstage                 passed  failed  seconds');
 for (const { name, passed, failed, seconds } of results.sort((a, b) => b.seconds - a.seconds))
   console.log(`${name.padEnd(20)} ${String(passed).padStart(7)} ${String(failed).padStart(7)} ${String(seconds).padStart(8)}`);
