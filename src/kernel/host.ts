@@ -293,6 +293,8 @@ export interface NatService {
    * rejected. Packets that start on this machine may use them, unless they go to a cluster IP.
    */
   readonly allBackends?: readonly string[];
+  /** CIDRs. If there are some, packets from other addresses are dropped. */
+  readonly sourceRanges?: readonly string[] | undefined;
   /** For showing: the kind of address, unless it is a cluster IP. */
   readonly kind?: 'node port' | 'external IP' | 'loadbalancer IP';
   /** For showing, on a cluster IP: the pod network. */

@@ -51,6 +51,8 @@ export const cloudRequests = {
     isInternal: v.boolean(),
     ports: v.array(v.object({ port: count, nodePort: count, transport: v.picklist(['tcp', 'udp']) })),
     healthPort: count,
+    /** The CIDRs that may connect. None means all. */
+    sourceRanges: v.array(v.string()),
     /** Names of instances. */
     instances: v.array(name),
   }),

@@ -44,5 +44,30 @@ describeManifests('published networks', () => {
       'admission webhook "validate.nginx.ingress.kubernetes.io" denied the request: ' +
         'host "hello.example" and path "/" is already defined in ingress default/web',
     );
+
+    const visit = (flags = '') =>
+      sh(world, 'laptop', `sleep 2; curl -s -m 3 ${flags} -H "Host: hello.example" 192.168.1.240 || echo exit $?`);
+    const annotate = (name: string, text: string) =>
+      sh(world, 'laptop', `kubectl annotate --overwrite ingress ${name} nginx.ingress.kubernetes.io/${text}`);
+    const canary = '--annotation=nginx.ingress.kubernetes.io/canary=true';
+    sh(world, 'laptop', `${line.replaceAll('web', 'next').replace('1.0', '2.0')} && sleep 20`);
+    sh(world, 'laptop', `kubectl create ingress next --class=nginx --rule="hello.example/*=next:8080" ${canary}`);
+    annotate('next', 'canary-by-header=Try');
+    expect(visit()).toContain('Version: 1.0.0');
+    expect(visit('-H "Try: always"')).toContain('Version: 2.0.0');
+    annotate('web', 'whitelist-source-range=10.9.9.0/24');
+    expect(visit()).toContain('403 Forbidden');
+    annotate('web', 'auth-type=basic');
+    expect(sh(world, 'laptop', 'sleep 2; kubectl describe ingress web')).toMatch(/NotSimulated.*ignores nginx\S+auth-type/);
+    const allow = (range: string) =>
+      sh(
+        world,
+        'laptop',
+        `kubectl patch -n ingress-nginx svc ingress-nginx-controller -p '{"spec":{"loadBalancerSourceRanges":["${range}"]}}'`,
+      );
+    allow('9.9.9.9/32');
+    expect(visit()).toBe('exit 28\n');
+    allow('192.168.1.0/24');
+    expect(visit()).toContain('403 Forbidden');
   });
 });

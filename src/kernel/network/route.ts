@@ -1,6 +1,6 @@
 // Routes a packet from a namespace through veth, NAT rules, routes and links to its destination.
 import type { NatService, PathHop, Random, Route, Transport } from '../host.ts';
-import { cidrContains, parseCidr, parseIpv4, splitAddress, type Cidr } from './cidr.ts';
+import { cidrContains, isInRanges, parseCidr, parseIpv4, splitAddress, type Cidr } from './cidr.ts';
 import { type FilterDirection, type FilteredPacket, FilterTable } from './filter.ts';
 
 export interface Namespace {
@@ -174,6 +174,16 @@ export function route(world: RouteWorld, start: Namespace, transport: Transport,
   for (let ttl = 0; ttl < 8; ttl++) {
     const service = machine.routing.service(transport, `${ip}:${port}`);
     if (service !== undefined) {
+      const { sourceRanges = [] } = service;
+      if (sourceRanges.length > 0 && !isInRanges(sourceRanges, source)) {
+        hop(
+          machine,
+          hostNamespace,
+          'lost',
+          `${machine.routing.mode(service)}: ${source} is outside the source ranges of ${service.name}: DROP`,
+        );
+        return { kind: 'lost', hops, links };
+      }
       const backends = (ttl === 0 && service.kind !== undefined ? service.allBackends : undefined) ?? service.backends;
       if (backends.length === 0 && (service.allBackends?.length ?? 0) > 0) {
         hop(machine, hostNamespace, 'lost', `${machine.routing.mode(service)}: ${service.name} has no local endpoints: DROP`);

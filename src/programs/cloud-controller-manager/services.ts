@@ -39,6 +39,7 @@ function computeLoadBalancer(service: Service, nodes: readonly Node[], provider:
       transport: protocol === 'UDP' ? 'udp' : 'tcp',
     })),
     healthPort: spec.healthCheckNodePort ?? kubeProxyHealthPort,
+    sourceRanges: [...(spec.loadBalancerSourceRanges ?? [])],
     instances: nodes
       .filter(isTarget)
       .map((node) => node.metadata.name)

@@ -73,6 +73,7 @@ class Balancers {
         address: `${balancer.address}:${port}`,
         transport,
         backends: nodes.map((ip) => `${ip}:${nodePort}`),
+        sourceRanges: balancer.sourceRanges,
         masquerade: balancer.hostname !== undefined,
       }));
     });

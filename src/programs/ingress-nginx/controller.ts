@@ -5,6 +5,7 @@ import type { Ingress, IngressClass, IngressLoadBalancerIngress } from '../../ap
 import { formatTime } from '../../api/meta/time.ts';
 import { isRequestError } from '../../client/api-error.ts';
 import type { ApiClient } from '../../client/contract.ts';
+import { createEventRecorder } from '../../client/event-recorder.ts';
 import { type Flags, parseFlags } from '../../client/flags.ts';
 import { startInformer, type RunningInformer, waitForSync } from '../../client/informer.ts';
 import { klog } from '../../client/klog.ts';
@@ -12,19 +13,22 @@ import { loadInClusterConfig } from '../../client/kubeconfig.ts';
 import { refs } from '../../client/resources.ts';
 import { createApiClient } from '../../client/rest-client.ts';
 import type { Host, Program } from '../../kernel/host.ts';
+import { splitAddress } from '../../kernel/network/cidr.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { HttpRequest, HttpResponse } from '../../wire/http.ts';
 import { serveHttp, type ServeOptions } from '../../wire/http-server.ts';
 import { coversName, loadKeyPair } from '../../wire/tls-handshake.ts';
 import type { KeyPair } from '../../wire/tls.ts';
 import { imageProgram } from '../images/image-content.ts';
-import { computeRoutes, findClash, findRoute, matchesHost, rewritePath, type Route } from './routes.ts';
+import { admitsClient, annotation, choosesCanary, findIgnored } from './annotations.ts';
+import { computeRoutes, findCanary, findClash, findRoute, matchesHost, rewritePath, type Route } from './routes.ts';
 import { issueDefaultCertificate, keyPairOf, queryText, ServiceProxy } from '../../client/service-proxy.ts';
 
 const legacyClass = 'kubernetes.io/ingress.class';
 
 const reasons = {
   308: 'Permanent Redirect',
+  403: 'Forbidden',
   404: 'Not Found',
   502: 'Bad Gateway',
   503: 'Service Temporarily Unavailable',
@@ -72,8 +76,14 @@ class Controller {
     yield* waitForSync(this.#ingresses, this.#classes, this.#secrets, this.#proxy.services, this.#proxy.slices);
     const forget = (): void => void (this.#routes = undefined);
     this.#classes.onChange(forget);
+    const recorder = createEventRecorder(host, this.#client, { component: 'nginx-ingress-controller' });
     this.#ingresses.onChange(({ type, object }) => {
       forget();
+      if (type === 'delete' || !this.#isOurs(object)) return;
+      const subject = { ...object, apiVersion: 'networking.k8s.io/v1', kind: 'Ingress' };
+      recorder.event(subject, 'Normal', 'Sync', 'Scheduled for sync');
+      const ignored = findIgnored(object.metadata.annotations);
+      if (ignored.length > 0) recorder.event(subject, 'Warning', 'NotSimulated', `Terrarium's controller ignores ${ignored.join(', ')}`);
       if (type === 'add')
         klog(host, 'I', 'store.go:443', 'Found valid IngressClass', {
           ingress: `${object.metadata.namespace ?? ''}/${object.metadata.name}`,
@@ -155,11 +165,15 @@ class Controller {
 
   *#ask(route: Route, request: HttpRequest, remote: string, scheme: string): Task<readonly [upstream: string, response: HttpResponse]> {
     const name = (request.headers['host'] ?? '').replace(/:\d+$/, '');
-    const wantsHttps = this.#secretsFor(name).length > 0 && route.annotations['nginx.ingress.kubernetes.io/ssl-redirect'] !== 'false';
+    const wantsHttps = this.#secretsFor(name).length > 0 && annotation(route.annotations, 'ssl-redirect') !== 'false';
     if (scheme === 'http' && wantsHttps) return ['-', errorPage(308, { location: `https://${name}${request.path}${queryText(request)}` })];
-    const { service } = route.backend;
+    if (!admitsClient(route.annotations, splitAddress(remote).ip)) return ['-', errorPage(403)];
+    const canary = findCanary(this.#routes ?? [], route);
+    const isChosen = canary !== undefined && choosesCanary(canary.annotations, request.headers, (below) => this.#host.random.below(below));
+    const { namespace, backend } = isChosen ? canary : route;
+    const { service } = backend;
     const changed = { ...request, path: rewritePath(route, request.path), headers: { ...request.headers, 'x-forwarded-proto': scheme } };
-    return yield* this.#proxy.forward(`${route.namespace}/${service?.name}`, service?.port ?? {}, changed, remote);
+    return yield* this.#proxy.forward(`${namespace}/${service?.name}`, service?.port ?? {}, changed, remote);
   }
 
   *#review({ body }: HttpRequest): Task<HttpResponse> {

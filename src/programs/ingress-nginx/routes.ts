@@ -2,6 +2,7 @@
 // leaves a choice.
 import { ascending } from '../../api/meta/order.ts';
 import type { HTTPIngressPath, Ingress, IngressBackend } from '../../api/generated/networking-v1.ts';
+import { annotation } from './annotations.ts';
 
 export interface Route {
   readonly ingress: string;
@@ -42,7 +43,7 @@ export function matchesHost(pattern: string, host: string): boolean {
 }
 
 function matchesPath({ path, pathType, annotations }: Route, asked: string): boolean {
-  const usesRegex = annotations['nginx.ingress.kubernetes.io/use-regex'] === 'true' || annotations[rewriteTarget] !== undefined;
+  const usesRegex = annotation(annotations, 'use-regex') === 'true' || annotation(annotations, 'rewrite-target') !== undefined;
   if (usesRegex && /[()[\]*+?|$]/.test(path)) return new RegExp(`^${path}`, 'i').test(asked);
   if (pathType === 'Exact') return asked === path;
   const folder = path.endsWith('/') ? path : `${path}/`;
@@ -57,16 +58,22 @@ export function findRoute(routes: readonly Route[], host: string, path: string):
     return ofHost * 1e6 + route.path.length * 2 + (route.pathType === 'Exact' ? 1 : 0);
   };
   let best: Route | undefined;
-  for (const route of routes)
+  for (const route of routes.filter((each) => !isCanary(each)))
     if (matchesHost(route.host, name) && matchesPath(route, path) && (best === undefined || rank(route) > rank(best))) best = route;
   return best;
 }
 
-const rewriteTarget = 'nginx.ingress.kubernetes.io/rewrite-target';
+const isCanary = ({ annotations }: Route): boolean => annotation(annotations, 'canary') === 'true';
+const isSamePlace = (a: Route, b: Route): boolean => a.host === b.host && a.path === b.path && a.pathType === b.pathType;
+
+/** The route that takes a part of this one's requests. A canary has no requests of its own. */
+export function findCanary(routes: readonly Route[], main: Route): Route | undefined {
+  return routes.find((route) => isCanary(route) && isSamePlace(route, main));
+}
 
 /** `/$2` with a path of `/api(/|$)(.*)` gives what the second group matched. */
 export function rewritePath({ path, annotations }: Route, asked: string): string {
-  const target = annotations[rewriteTarget];
+  const target = annotation(annotations, 'rewrite-target');
   if (target === undefined) return asked;
   const match = new RegExp(`^${path}`, 'i').exec(asked) ?? [];
   return target.replace(/\$(\d)/g, (_, digit: string) => match[Number(digit)] ?? '') || '/';
@@ -79,7 +86,7 @@ export function findClash(ingress: Ingress, others: readonly Ingress[]): string 
     others.filter(({ metadata }) => metadata.name !== ingress.metadata.name || metadata.namespace !== ingress.metadata.namespace),
   );
   for (const route of mine) {
-    const clash = theirs.find((each) => each.host === route.host && each.path === route.path && each.pathType === route.pathType);
+    const clash = theirs.find((each) => isSamePlace(each, route) && isCanary(each) === isCanary(route));
     if (clash !== undefined && route.host !== '')
       return `host "${route.host}" and path "${route.path}" is already defined in ingress ${clash.ingress}`;
   }

@@ -61,7 +61,8 @@ export function computeRules(inputs: RuleInputs): readonly NatService[] {
       ];
       for (const ip of outside) {
         const kind = spec.externalIPs?.includes(ip) ? 'external IP' : 'loadbalancer IP';
-        rules.push({ address: `${ip}:${port.port}`, kind, transport, name, backends: external, ...affinity, ...policy });
+        const sourceRanges = kind === 'loadbalancer IP' ? spec.loadBalancerSourceRanges : undefined;
+        rules.push({ address: `${ip}:${port.port}`, kind, transport, name, backends: external, sourceRanges, ...affinity, ...policy });
       }
       if (port.nodePort === undefined || port.nodePort === 0) continue;
       for (const ip of inputs.nodeAddresses)
