@@ -28,8 +28,8 @@ export interface MenuTarget {
 }
 
 export interface MenuEntry<Key = string> {
-  /** Default: the top level of the machine's menu. */
-  readonly submenu?: 'disk' | 'clock';
+  /** Default: the top level of a node's menu. Only registries show the entries of `registry`. */
+  readonly submenu?: 'disk' | 'clock' | 'registry';
   /** Selects one of the kind's `texts`. */
   readonly label: Key;
   readonly isRepair?: boolean;

@@ -26,7 +26,7 @@ const sleeper: Program = {
 };
 
 function start(): World {
-  const world = createWorld({ seed: 1, programs: [sleeper] });
+  const world = createWorld({ seed: 1, programs: [sleeper, { ...sleeper, name: 'sh' }] });
   world
     .addMachine({ name: machine, address: '10.0.0.1', units: [{ program: 'etcd' }], files: { '/var/lib/etcd/member/wal/0.wal': 'log' } })
     .powerOn();

@@ -1,10 +1,12 @@
 // All kinds of action, in alphabetical order.
+export { expirePasswords } from './kinds/expire-passwords.ts';
 export { fillDisk } from './kinds/fill-disk.ts';
 export { freeze } from './kinds/freeze.ts';
 export { fsync } from './kinds/fsync.ts';
 export { heal } from './kinds/heal.ts';
 export { healAll } from './kinds/heal-all.ts';
 export { kill } from './kinds/kill.ts';
+export { limitPulls } from './kinds/limit-pulls.ts';
 export { message } from './kinds/message.ts';
 export { networkFault } from './kinds/network-fault.ts';
 export { power } from './kinds/power.ts';

@@ -7,6 +7,7 @@ import { serveHttp } from '../../wire/http-server.ts';
 import { registryNameOf } from '../images/catalog.ts';
 import { packageFolder, packageHost } from '../images/package-repository.ts';
 import type { ImageContent } from '../images/image-content.ts';
+import { findOwner, isWrongPassword, rememberLogin, userOf } from './accounts.ts';
 import type { RegistryEvent } from './events.ts';
 import { findPublicImage, inventDigest, isKnownRepository, needsPassword } from './public-images.ts';
 
@@ -26,21 +27,8 @@ export interface RegistryConfig {
 
 /** Optional file with the number of anonymous manifest pulls allowed per address in six hours. */
 const pullLimitPath = '/etc/registry/pull-limit';
-/** Optional file of private prefixes, one per line: `docker.io/acme/ user:password`. It overrides the configuration. */
-const privatePath = '/etc/registry/private';
-
-/** Whether an account that is written down for this registry has another password by now. */
-function hasOldPassword(host: Host, request: HttpRequest, site: string): boolean {
-  const lines = (host.disk.readText(privatePath) ?? '').split('\n').filter((line) => line.startsWith(`${site}/`));
-  const accounts = lines.map((line) => line.trim().split(/\s+/)[1] ?? '').filter((account) => account.split(':')[0] === userOf(request));
-  return accounts.length > 0 && !accounts.includes(credentials(request));
-}
-
-function findSecret(host: Host, config: RegistryConfig, full: string): string | undefined {
-  const lines = (host.disk.readText(privatePath) ?? '').split('\n').map((line) => line.trim().split(/\s+/));
-  const entry = lines.find(([prefix = '']) => prefix !== '' && full.startsWith(prefix));
-  return entry?.[1] ?? Object.entries(config.private).find(([prefix]) => full.startsWith(prefix))?.[1];
-}
+/** Holds a file for each repository that a push has made private. */
+const privateFolder = '/var/lib/registry-private';
 
 export const registryFolder = '/var/lib/registry';
 export const registryConfigPath = '/etc/registry/config';
@@ -65,18 +53,22 @@ function answer(host: Host, request: HttpRequest, pulls: PullCounter, remote: st
     const text = host.disk.readText(`${packageFolder}${request.path}`);
     return text === undefined ? { status: 404, headers: {} } : { status: 200, headers: { 'content-type': 'text/plain' }, body: text };
   }
-  if (request.path === '/v2/' || request.path === '/v2')
-    return hasOldPassword(host, request, site) ? failure(401, 'UNAUTHORIZED', 'incorrect username or password') : json(200, {});
+  const account = credentials(request);
+  if (account !== '' && isWrongPassword(host.disk, site, account)) return failure(401, 'UNAUTHORIZED', 'incorrect username or password');
+  if (request.path === '/v2/' || request.path === '/v2') {
+    if (account !== '') rememberLogin(host.disk, site, account);
+    return json(200, {});
+  }
   const match = /^\/v2\/(.+)\/(manifests|blobs)\/([^/]+)$/.exec(request.path);
   if (match === null) return failure(404, 'NOT_FOUND', 'page not found');
   const [, repository = '', what = '', reference = ''] = match;
   const full = `${site}/${repository}`;
   const isOpen = config.open.includes(`${registryNameOf(site)}/`);
-  const secret = findSecret(host, config, full);
-  if (secret !== undefined && !isAuthorised(request, secret)) return failure(401, 'UNAUTHORIZED', 'authentication required');
-  if (secret === undefined && isOpen && needsPassword(site, repository) && credentials(request) === '')
+  const owner = findOwner(host.disk, full) ?? Object.entries(config.private).find(([prefix]) => full.startsWith(prefix))?.[1];
+  const needsAccount =
+    isOpen && (request.method === 'PUT' || needsPassword(site, repository) || host.disk.read(`${privateFolder}/${full}`) === true);
+  if (owner === undefined ? needsAccount && account === '' : account !== owner)
     return failure(401, 'UNAUTHORIZED', 'authentication required');
-  if (request.method === 'PUT' && isOpen && credentials(request) === '') return failure(401, 'UNAUTHORIZED', 'authentication required');
   if (request.method === 'PUT' && what === 'manifests') return push(host, request, site, repository, reference);
   if (what === 'blobs') {
     host.trace.emit<RegistryEvent>({ type: 'registry.blob', repository, digest: reference });
@@ -84,7 +76,7 @@ function answer(host: Host, request: HttpRequest, pulls: PullCounter, remote: st
   }
   const image = find(host, config, full, reference);
   const limit = host.disk.readText(pullLimitPath);
-  if (image !== undefined && limit !== undefined && credentials(request) === '' && !pulls.allow(remote, Number(limit))) {
+  if (image !== undefined && limit !== undefined && account === '' && !pulls.allow(remote, Number(limit))) {
     host.trace.emit<RegistryEvent>({ type: 'registry.manifest', repository: full, reference, status: 429 });
     const refusal = failure(
       429,
@@ -163,19 +155,15 @@ function push(host: Host, request: HttpRequest, site: string, repository: string
     digest: body.digest ?? inventDigest(`${site}/${repository}:${tag}@${host.clock.nowMs()}`),
   };
   host.disk.write(`${registryFolder}/${site}/${repository}/${tag}`, image);
-  host.trace.emit<RegistryEvent>({ type: 'registry.pushed', repository: `${site}/${repository}`, tag, user: userOf(request) });
+  // Only Docker Hub makes a new repository public.
+  if (site !== 'docker.io') host.disk.write(`${privateFolder}/${site}/${repository}`, true);
+  host.trace.emit<RegistryEvent>({ type: 'registry.pushed', repository: `${site}/${repository}`, tag, user: userOf(credentials(request)) });
   return { status: 201, headers: { 'docker-content-digest': image.digest } };
 }
 
 function credentials(request: HttpRequest): string {
   const header = request.headers['authorization'] ?? '';
   return header.startsWith('Basic ') ? (decodeBase64(header.slice(6)) ?? '') : '';
-}
-function userOf(request: HttpRequest): string {
-  return credentials(request).split(':')[0] ?? '';
-}
-function isAuthorised(request: HttpRequest, secret: string): boolean {
-  return credentials(request) === secret;
 }
 
 function json(status: number, body: unknown): HttpResponse {

@@ -81,13 +81,13 @@ function machineActions({ name, role, on }: MachineRecord): ThingActions {
       node !== undefined && plain(t('menu.drain'), () => act.drain(name)),
       { label: t('menu.cutTo'), items: others.map((other) => danger(other, () => act.cut(name, other))) },
       isNode && plain(t(isChosen ? 'menu.unchoose' : 'menu.choose'), () => toggleChosen(name)),
-      ...(isNode ? faultItems(name, on) : []),
+      ...faultItems(name, role, on),
     ],
   };
 }
 
 /** The entries that the files in src/actions/kinds offer for a machine. */
-function faultItems(machine: string, on: boolean): MenuItems {
+function faultItems(machine: string, role: MachineRecord['role'], on: boolean): MenuItems {
   const members = (scene.store.getState().processesByMachine.get(machine) ?? []).filter((one) => one.program === 'etcd');
   const member = members.find((one) => one.state === 'running') ?? members[0];
   const entries = menuEntries({ machine, on, etcd: member && { process: member.name, isRunning: member.state === 'running' } });
@@ -99,6 +99,7 @@ function faultItems(machine: string, on: boolean): MenuItems {
         isDanger: entry.isRepair !== true,
         run: () => void act.runMenuEntry(entry),
       }));
+  if (!isNodeRole(role)) return role === 'registry' && on ? itemsOf('registry') : [];
   return [
     ...itemsOf(),
     { label: t('disk.menu', { ns: 'etcd' }), items: itemsOf('disk') },

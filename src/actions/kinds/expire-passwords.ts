@@ -1,0 +1,27 @@
+// Ends the passwords of everyone who has logged in to a registry. Pull secrets that hold them stop working.
+import * as v from 'valibot';
+import type { ActionKind } from '../action-kind.ts';
+import { requirePower } from '../checks.ts';
+import * as field from '../fields.ts';
+
+const schema = v.strictObject({ do: v.literal('expire-passwords'), machine: field.name });
+
+const texts = {
+  'input.expire-passwords': {
+    en: 'The passwords at {{machine}} have expired. docker login sets a new one.',
+    ko: '{{machine}}의 비밀번호가 만료됐어요. docker login으로 새 비밀번호를 정할 수 있어요.',
+  },
+  'registry.expire': { en: 'Expire all passwords', ko: '비밀번호 모두 만료시키기' },
+};
+
+export const expirePasswords: ActionKind<typeof schema, typeof texts> = {
+  schema,
+  texts,
+  validate: (world, { machine }) => requirePower(world, machine),
+  apply(world, { machine }) {
+    // programs/registry/accounts.ts reads these folders.
+    world.spawn(machine, { program: 'sh', args: ['-c', 'cd /etc/registry; mkdir -p expired; mv accounts/* expired'], privileged: true });
+  },
+  describe: ({ machine }) => ({ level: 'bad', key: 'input.expire-passwords', params: { machine } }),
+  menu: ({ machine }) => [{ submenu: 'registry', label: 'registry.expire', actions: [{ do: 'expire-passwords', machine }] }],
+};
