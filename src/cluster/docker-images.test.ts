@@ -1,8 +1,10 @@
 // An image of one's own, from its Dockerfile to a pod: built, pushed with a password, pulled; and what a reused tag and a changed password
 // do.
 import { expect, it } from 'vitest';
+import { applyAction } from '../actions/actions.ts';
 import { createCluster } from './create-cluster.ts';
 import { run, sh } from './testing/commands.ts';
+import { laptopOf } from './testing/laptop.ts';
 
 it('is built, pushed and pulled, and its tag is used again', () => {
   const { world } = createCluster('default', { seed: 5, nodes: 1 });
@@ -47,4 +49,37 @@ it('is built, pushed and pulled, and its tag is used again', () => {
   expect(run(world, 'laptop', 'docker', ['login', '-u', 'ann', '-p', 'old']).text).toContain(
     'unauthorized: incorrect username or password',
   );
+});
+
+it('an image of own code is played on its exposed port; a registry wants the right password, expires it, and limits pulls', () => {
+  const { world } = createCluster('default', { seed: 5, nodes: 1 });
+  const { sh, ask, pass, until } = laptopOf(world);
+  pass(60);
+  const image = 'gcr.io/ann/app:1';
+  sh(`printf 'FROM node:20\\nWORKDIR /app\\nCOPY Dockerfile .\\nEXPOSE 3000\\nCMD ["node","src/server.js"]' > Dockerfile`);
+  sh(`docker build -t ${image} . && docker login gcr.io -u ann -p old && docker push ${image}`);
+  let count = 0;
+  const startsWith = (password: string): boolean => {
+    const name = `app-${++count}`;
+    const overrides = JSON.stringify({ spec: { imagePullSecrets: [{ name }] } });
+    if (password !== '')
+      sh(`kubectl create secret docker-registry ${name} --docker-server=gcr.io --docker-username=ann --docker-password=${password}`);
+    sh(`kubectl run ${name} --image=${image} --image-pull-policy=Always --overrides='${overrides}'`);
+    return until(`kubectl get pod ${name}`, /Running|ImagePull/).includes('Running');
+  };
+  expect(['old', 'wrong', ''].map(startsWith)).toEqual([true, false, false]);
+  expect(sh('kubectl logs app-1')).toMatch(/cannot run your own code.*listens on 3000\n/);
+  expect(sh('kubectl exec app-1 -- sh -c "pwd; ls; curl -s localhost:3000/healthz"')).toBe('/app\nDockerfile\nok\n');
+
+  applyAction(world, { do: 'expire-passwords', machine: 'registry.k8s.io' });
+  expect(startsWith('old')).toBe(false);
+  expect(ask('docker login gcr.io -u ann -p old')).toContain('incorrect username or password');
+  sh('docker login gcr.io -u ann -p new');
+  expect(['old', 'new'].map(startsWith)).toEqual([false, true]);
+
+  applyAction(world, { do: 'limit-pulls', machine: 'docker.io', on: true });
+  sh('kubectl run web --image=nginx');
+  until('kubectl describe pod web', /toomanyrequests/i);
+  applyAction(world, { do: 'limit-pulls', machine: 'docker.io', on: false });
+  until('kubectl get pod web', /Running/);
 });

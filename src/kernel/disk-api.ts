@@ -28,6 +28,8 @@ export interface Disk {
   attributes(path: string): FileAttributes;
   /** Whether the file's mode lets this process's user read it. A file without a mode is open to all. Writes without permission throw. */
   mayRead(path: string): boolean;
+  /** Why this process may not create or change the file; undefined if it may. */
+  refusesWrite(path: string): 'read-only file system' | 'permission denied' | undefined;
   /** The process's mount points, longest first. */
   readonly mountPoints: readonly string[];
   /** Sets the given attributes and keeps the others. Removing the file clears them. */

@@ -119,12 +119,21 @@ export class DiskView implements Disk {
 
   private writable(path: string, more = true): string {
     const place = this.place(path);
-    if (place.readOnly) throw new Error(`open ${path}: read-only file system`);
-    // Creating or removing a file needs write permission on its folder.
-    if (this.user !== undefined && !this.may(2, more && this.disk.exists(place.path) ? place.path : parentOf(place.path)))
-      throw new Error(`open ${path}: permission denied`);
+    const refusal = this.refusalAt(place, more);
+    if (refusal !== undefined) throw new Error(`open ${path}: ${refusal}`);
     if (more && !this.disk.hasRoom(place.path)) throw new DiskFull('write', path);
     return place.path;
+  }
+
+  refusesWrite(path: string): ReturnType<Disk['refusesWrite']> {
+    return this.refusalAt(this.place(path), true);
+  }
+
+  private refusalAt({ path, readOnly }: Pick<Place, 'path' | 'readOnly'>, more: boolean): ReturnType<Disk['refusesWrite']> {
+    if (readOnly) return 'read-only file system';
+    // Creating or removing a file needs write permission on its folder.
+    const isAllowed = this.user === undefined || this.may(2, more && this.disk.exists(path) ? path : parentOf(path));
+    return isAllowed ? undefined : 'permission denied';
   }
 
   /** `bit` is 4 for read, 2 for write. Root may do anything. A file without a mode is open to every user. */

@@ -4,6 +4,7 @@ import type { Disk } from '../../kernel/host.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
 import { standIn, standInUser } from '../images/image-content.ts';
 import type { ImageFacts } from '../images/image-facts.ts';
+import type { CommandDecision } from './command.ts';
 import type { StoredImage } from './image-store.ts';
 import { parseAccounts } from '../images/accounts.ts';
 
@@ -20,16 +21,20 @@ export function imageGroupsOf({ files, user }: StoredImage, { runAsUser }: Conta
   return { imageGroups: [Number(account.extra), ...groups.map(({ id }) => id)] };
 }
 
-export function computeImageFacts(disk: Disk, image: StoredImage, config: ContainerConfig): { readonly imageFacts?: ImageFacts } {
-  const { programs, server, isStandIn } = image;
+export function computeImageFacts(
+  disk: Disk,
+  image: StoredImage,
+  config: ContainerConfig,
+  command: CommandDecision,
+): { readonly imageFacts?: ImageFacts } {
+  const { programs, server, isStandIn, exposedPorts } = image;
   if (programs === undefined && server === undefined && isStandIn !== true) return {};
+  const words = 'problem' in command ? [] : [command.argv0 ?? command.program, ...command.args];
   return {
     imageFacts: {
       image: config.image,
-      ...definedFields({ programs, server, isStandIn: isStandIn || undefined, expected: config.expected }),
-      servers: findServers([...config.command, ...(config.command.length > 0 ? config.args : [])], (path) =>
-        readMounted(disk, config, path),
-      ),
+      ...definedFields({ programs, server, exposedPorts, isStandIn: isStandIn || undefined, expected: config.expected }),
+      servers: findServers(words, (path) => readMounted(disk, config, path) ?? image.files?.[path]),
     },
   };
 }

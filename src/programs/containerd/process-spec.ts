@@ -1,5 +1,5 @@
 // The process spec of a container and of commands exec'd in it: environment, root folder, mounts and user.
-import { omitEmpty } from '../../api/meta/defined-fields.ts';
+import { definedFields, omitEmpty } from '../../api/meta/defined-fields.ts';
 import type { SpawnOptions, User } from '../../kernel/host.ts';
 import { imageVariable } from '../images/image-facts.ts';
 import { cgroupSeenBy, type ContainerRecord, rootOf, type SandboxRecord, sandboxFolder } from './records.ts';
@@ -10,11 +10,14 @@ export const terminalEnv = { TERM: 'xterm', TERRARIUM_TTY: '1' };
 export type ProcessSpec = ReturnType<typeof computeProcessSpec>;
 
 export function computeProcessSpec(record: ContainerRecord, sandbox: SandboxRecord) {
+  const { user } = userOf(record);
   const env: Record<string, string> = {
     PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
     HOSTNAME: sandbox.config.hostname,
+    HOME: (user?.uid ?? 0) === 0 ? '/root' : '/',
     ...record.imageEnv,
   };
+  if (record.workingDir !== undefined) env['PWD'] = record.workingDir;
   for (const { name, value } of record.config.env) env[name] = value;
   const ports = record.config.annotations?.['io.kubernetes.container.ports'];
   if (record.config.tty === true && record.config.stdin === true) Object.assign(env, terminalEnv);
@@ -46,7 +49,7 @@ export function computeProcessSpec(record: ContainerRecord, sandbox: SandboxReco
     imageFiles: record.imageFiles,
     mounts,
     ...omitEmpty({ namespace: sandbox.namespace, privileged: record.config.privileged, readOnlyRoot: record.config.readonlyRootfs }),
-    ...userOf(record),
+    ...definedFields({ user }),
   };
 }
 

@@ -32,6 +32,7 @@ export interface ContainerRecord {
   readonly program: string;
   readonly args: readonly string[];
   readonly argv0?: string;
+  readonly workingDir?: string | undefined;
   readonly imageEnv: Readonly<Record<string, string>>;
   /** Shared with the stored image, not copied. */
   readonly imageFiles?: Readonly<Record<string, string>> | undefined;

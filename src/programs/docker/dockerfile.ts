@@ -35,7 +35,6 @@ function readCommand(rest: string): readonly string[] {
 
 export interface Build {
   readonly content: ImageContent;
-  readonly workFolder: string;
   readonly entrypoint: readonly string[] | undefined;
   readonly command: readonly string[] | undefined;
 }
@@ -47,6 +46,7 @@ export function applyInstruction(
   copy: (source: string) => ReadonlyMap<string, string>,
 ): Build {
   const { content } = build;
+  const workFolder = (content.workingDir ?? '').replace(/\/$/, '');
   switch (name) {
     case 'ENV': {
       const pairs = rest.includes('=')
@@ -57,12 +57,12 @@ export function applyInstruction(
     case 'USER':
       return /^\d+/.test(rest) ? { ...build, content: { ...content, user: /^\d+/.exec(rest)?.[0] ?? '0' } } : build;
     case 'WORKDIR':
-      return { ...build, workFolder: rest.startsWith('/') ? rest : `${build.workFolder.replace(/\/$/, '')}/${rest}` };
+      return { ...build, content: { ...content, workingDir: rest.startsWith('/') ? rest : `${workFolder}/${rest}` } };
     case 'COPY':
     case 'ADD': {
       const words = rest.split(/\s+/).filter((word) => !word.startsWith('--'));
       const target = words.pop() ?? '';
-      const folder = target.startsWith('/') ? target : `${build.workFolder.replace(/\/$/, '')}/${target.replace(/^\.\/?/, '')}`;
+      const folder = target.startsWith('/') ? target : `${workFolder}/${target.replace(/^\.\/?/, '')}`;
       const files: Record<string, string> = { ...content.files };
       for (const source of words)
         for (const [path, text] of copy(source)) {
@@ -76,8 +76,11 @@ export function applyInstruction(
       return { ...build, command: readCommand(rest) };
     case 'ENTRYPOINT':
       return { ...build, entrypoint: readCommand(rest), command: undefined };
+    case 'EXPOSE': {
+      const ports = (rest.match(/\d+/g) ?? []).map(Number);
+      return { ...build, content: { ...content, exposedPorts: [...(content.exposedPorts ?? []), ...ports] } };
+    }
     case 'RUN':
-    case 'EXPOSE':
     case 'LABEL':
     case 'ARG':
     case 'VOLUME':

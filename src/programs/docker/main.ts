@@ -1,5 +1,6 @@
 // docker on the laptop, as far as images go: build, tag, push, pull, login, images. Built images are stored under /var/lib/docker/images.
 import { encodeBase64 } from '../../api/meta/base64.ts';
+import { sha256Hex } from '../../api/meta/sha256.ts';
 import type { Host, Program } from '../../kernel/host.ts';
 import { NetworkError } from '../../kernel/network/network-error.ts';
 import type { Task } from '../../kernel/task.ts';
@@ -7,7 +8,6 @@ import { DnsError, resolve } from '../../wire/dns-resolver.ts';
 import type { HttpResponse } from '../../wire/http.ts';
 import { HttpClient } from '../../wire/http-client.ts';
 import { type ImageName, parseImageName } from '../../wire/image-name.ts';
-import { digest as hash } from '../../wire/tls-handshake.ts';
 import { registryNameOf } from '../images/catalog.ts';
 import type { ImageContent } from '../images/image-content.ts';
 import { applyInstruction, type Build, finishBuild, parseDockerfile } from './dockerfile.ts';
@@ -98,7 +98,6 @@ function* build(host: Host, args: readonly string[]): Task<void> {
       const name = parseName(instruction.rest.split(/\s+/)[0] ?? '');
       made = {
         content: localImage(host, name) ?? (yield* fetchImage(host, name)),
-        workFolder: '/',
         entrypoint: undefined,
         command: undefined,
       };
@@ -107,8 +106,7 @@ function* build(host: Host, args: readonly string[]): Task<void> {
   }
   if (made === undefined) throw new DockerError('ERROR: failed to build: failed to solve: the Dockerfile cannot be empty');
   const { files } = made.content;
-  const seed = hash(`${text}${JSON.stringify(files ?? {})}${made.content.digest}`);
-  const image = finishBuild(made, `sha256:${seed.repeat(Math.ceil(64 / seed.length)).slice(0, 64)}`);
+  const image = finishBuild(made, `sha256:${sha256Hex(`${text}${JSON.stringify(files ?? {})}${made.content.digest}`)}`);
   for (const tag of tags) {
     host.disk.write(`${imageFolder}/${parseName(tag).canonical}`, image);
     host.output.error(` => naming to ${parseName(tag).canonical}\n`);

@@ -58,6 +58,13 @@ export function* serveApp(
   return 0;
 }
 
+/** The file that `path` names below the folder `root`; for a folder, its index.html. */
+export function answerWithFile({ disk }: Host, root: string, path: string): HttpResponse {
+  const text = disk.readText(root + (path.endsWith('/') ? `${path}index.html` : path));
+  const body = text ?? '<html><body><h1>Not Found</h1></body></html>\n';
+  return { status: text === undefined ? 404 : 200, headers: { 'content-type': 'text/html' }, body };
+}
+
 export function signOwnCertificate(host: Host): KeyPair {
   const nowMs = host.clock.wallMs();
   return issueCertificate(host.random, {

@@ -1,6 +1,7 @@
-// Apache's image as the tests use it: the files below /usr/local/apache2/htdocs on port 80, of which the image brings one.
+// Two servers of files with one name. Apache's serves /usr/local/apache2/htdocs on port 80. BusyBox's takes port and folder as options.
 import type { Program } from '../../kernel/host.ts';
-import { serveApp } from './http-app.ts';
+import { answerWithFile, serveApp } from './http-app.ts';
+import { imageProgram } from './image-content.ts';
 
 const documentRoot = '/usr/local/apache2/htdocs';
 
@@ -11,16 +12,32 @@ export const httpd: Program = {
     return serveApp(
       host,
       [80],
-      ({ path }) => {
-        const text = host.disk.readText(documentRoot + (path.endsWith('/') ? `${path}index.html` : path));
-        return text === undefined
-          ? { status: 404, headers: { 'content-type': 'text/html' }, body: '<html><body><h1>Not Found</h1></body></html>\n' }
-          : { status: 200, headers: { 'content-type': 'text/html' }, body: text };
-      },
+      ({ path }) => answerWithFile(host, documentRoot, path),
       (request, response, remote) =>
         host.output.write(
           `${remote.slice(0, remote.lastIndexOf(':'))} - - "${request.method} ${request.path} HTTP/1.1" ${response.status}\n`,
         ),
+    );
+  },
+};
+
+/** `httpd [-f] [-p [IP:]PORT] [-h FOLDER]`. Without -f it goes on in the background. */
+export const busyboxHttpd: Program = {
+  name: imageProgram('httpd'),
+  *main(host, args) {
+    if (!args.some((arg) => /^-v*f/.test(arg))) {
+      host.spawnChild({ program: busyboxHttpd.name, args: ['-f', ...args], env: host.env });
+      return 0;
+    }
+    const valueOf = (option: RegExp) => args.find((_, at) => option.test(args[at - 1] ?? ''));
+    const port = Number(/\d+$/.exec(valueOf(/^-[fv]*p$/) ?? '')?.[0] ?? 80);
+    const home = valueOf(/^-[fv]*h$/) ?? '.';
+    const root = home.startsWith('/') ? home : `${host.env['PWD'] ?? ''}/${home}`;
+    return yield* serveApp(
+      host,
+      [port],
+      ({ path }) => answerWithFile(host, root, path),
+      () => undefined,
     );
   },
 };

@@ -18,6 +18,10 @@ export interface ImageContent {
   /** The image is unknown: every program that the pod runs is assumed to exist, and a stand-in replaces it. */
   readonly isStandIn?: boolean;
   readonly env?: Readonly<Record<string, string>>;
+  /** Its Dockerfile's EXPOSE. A stand-in listens there. */
+  readonly exposedPorts?: readonly number[];
+  /** Its Dockerfile's WORKDIR. */
+  readonly workingDir?: string;
   /** Number of the user that it runs as; root when absent. */
   readonly user?: string;
   /** The known files in the image: path -> text. */

@@ -10,6 +10,7 @@ export interface ImageFacts {
   readonly programs?: Readonly<Record<string, string>>;
   readonly server?: ServerDescription;
   readonly isStandIn?: boolean;
+  readonly exposedPorts?: readonly number[];
   readonly expected?: ExpectedProgram;
   /** The stand-in programs that keep running. All others run to completion. */
   readonly servers?: readonly string[];

@@ -3,7 +3,7 @@ import type { Program } from '../../kernel/host.ts';
 import { httpbin } from './apps/httpbin.ts';
 import { interpreters } from './apps/interpreters.ts';
 import { podinfoPrograms } from './apps/podinfo.ts';
-import { stress } from './apps/stress.ts';
+import { stress, vishStress } from './apps/stress.ts';
 import { votingApp } from './apps/voting-app.ts';
 import { webApps } from './apps/web-apps.ts';
 import { mongoPrograms } from './data/mongo.ts';
@@ -12,6 +12,7 @@ import { postgresPrograms } from './data/postgres.ts';
 import { queuePrograms } from './data/queues.ts';
 import { redisPrograms } from './data/redis.ts';
 import { zookeeperPrograms } from './data/zookeeper.ts';
+import { busyboxHttpd } from './httpd.ts';
 
 export const imagePrograms: readonly Program[] = [
   ...redisPrograms,
@@ -26,4 +27,6 @@ export const imagePrograms: readonly Program[] = [
   ...podinfoPrograms,
   httpbin,
   stress,
+  vishStress,
+  busyboxHttpd,
 ];

@@ -4,6 +4,8 @@ export const mainFile = '/etc/nginx/nginx.conf';
 export const documentRoot = '/usr/share/nginx/html';
 export const siteFile = '/etc/nginx/conf.d/default.conf';
 
+export const officialEntryPoint = '/docker-entrypoint.sh';
+
 export const welcome = `<!DOCTYPE html>
 <html>
 <head>
@@ -16,6 +18,7 @@ export const welcome = `<!DOCTYPE html>
 `;
 
 export const nginxFiles: Readonly<Record<string, string>> = {
+  [officialEntryPoint]: '#!/bin/sh\nexec "$@"\n',
   [`${documentRoot}/index.html`]: welcome,
   [`${documentRoot}/50x.html`]: '<h1>An error occurred.</h1>\n',
   [mainFile]: `user  nginx;

@@ -10,7 +10,7 @@ import { DnsError, resolve } from '../../wire/dns-resolver.ts';
 import { HttpClient } from '../../wire/http-client.ts';
 import { formatReason } from '../../wire/http-text.ts';
 import { type Directive, findLocation, findServer, named, NginxError, portsOf, readHttpBlock } from './nginx-config.ts';
-import { documentRoot, mainFile, welcome } from './nginx-files.ts';
+import { documentRoot, mainFile, officialEntryPoint, welcome } from './nginx-files.ts';
 
 /** `nginx -s reload` leaves the new configuration here for the running server. The ports stay as they are. */
 const reloadFile = '/run/nginx.reload';
@@ -35,7 +35,10 @@ export const nginx: Program = {
     try {
       const config = yield* loadConfig(host, file);
       if (args.includes('-t')) return say(`nginx: configuration file ${file} test is successful`);
-      if (!args.includes('-s')) return yield* serve(host, config);
+      if (!args.includes('-s')) {
+        requireWritableFolders(host, file, config);
+        return yield* serve(host, config);
+      }
       // `-s quit` is common in preStop hooks. The SIGTERM that follows the hook ends the server.
       if (args.includes('reload')) host.disk.write(reloadFile, config);
       return 0;
@@ -66,6 +69,24 @@ function* loadConfig(host: Host, file: string): Task<Config> {
     upstreams.push([name, addresses]);
   }
   return { http, upstreams };
+}
+
+/**
+ * The official image keeps its buffers and its pid file in folders that belong to root. So it fails as another user, or with a read-only
+ * root file system, unless volumes are mounted there or the configuration names other places.
+ */
+function requireWritableFolders({ disk, user }: Host, file: string, { http }: Config): void {
+  if (!disk.exists(officialEntryPoint)) return;
+  const requireWritable = (call: string, path: string): void => {
+    // /var/run is a link to /run.
+    const [mounted] = [path, `/var${path}`].filter((each) => disk.mountPoints.some((mount) => each.startsWith(`${mount}/`)));
+    const refusal = disk.refusesWrite(mounted ?? path);
+    const isForeign = user.uid !== 0 && mounted === undefined && !path.startsWith('/tmp/');
+    if (refusal === 'read-only file system') throw new NginxError(`${call}() "${path}" failed (30: Read-only file system)`);
+    if (refusal !== undefined || isForeign) throw new NginxError(`${call}() "${path}" failed (13: Permission denied)`);
+  };
+  requireWritable('mkdir', named(http, 'client_body_temp_path')[0]?.args[0] ?? '/var/cache/nginx/client_temp');
+  requireWritable('open', /^\s*pid\s+(\S+);/m.exec(disk.readText(file) ?? '')?.[1] ?? '/run/nginx.pid');
 }
 
 function serve(host: Host, config: Config): Task<number> {

@@ -11,7 +11,26 @@ import { type ImageFacts, readImageFacts } from './image-facts.ts';
 import { findPortsInFlags } from './listening-ports.ts';
 
 /** The default ports, if neither the pod nor a flag names one. */
-const usualPorts = [80, 8080];
+const webPorts = [80, 8080];
+/** The same for other people's builds of well-known servers, such as `bitnami/redis`. */
+const portsByName = new Map(
+  Object.entries({
+    cassandra: [9042],
+    elasticsearch: [9200],
+    etcd: [2379],
+    kafka: [9092],
+    mariadb: [3306],
+    memcached: [11_211],
+    minio: [9000],
+    mongodb: [27_017],
+    mysql: [3306],
+    postgres: [5432],
+    postgresql: [5432],
+    rabbitmq: [5672],
+    redis: [6379],
+    zookeeper: [2181],
+  }),
+);
 const grpcHealth = '/grpc.health.v1.Health/Check';
 
 export const standIn: Program = {
@@ -30,7 +49,7 @@ function* serve(host: Host, args: readonly string[], facts: ImageFacts, what: st
   host.usage.memoryBytes = 24 * 1024 * 1024;
   const ports = findPorts(host, args, facts);
   const where = ports.length === 0 ? 'it listens nowhere' : `it listens on ${ports.map(({ port }) => port).join(', ')}`;
-  host.output.write(`stand-in: nobody knows ${facts.image} here, so Terrarium plays ${what}: ${where}\n`);
+  host.output.write(`${introduce(facts, what)}: ${where}\n`);
   return yield* serveApp(
     host,
     ports,
@@ -42,10 +61,16 @@ function* serve(host: Host, args: readonly string[], facts: ImageFacts, what: st
   );
 }
 
+function introduce({ image, isStandIn }: ImageFacts, what: string): string {
+  const why = isStandIn === true ? `nobody knows ${image} here` : 'this simulation cannot run your own code';
+  return `stand-in: ${why}, so Terrarium plays ${what}`;
+}
+
 function findPorts(host: Host, args: readonly string[], facts: ImageFacts): readonly AppPort[] {
   const ports = new Map<number, AppPort>();
   for (const each of facts.expected?.ports ?? []) ports.set(each.port, each);
   for (const port of findPortsInFlags(args, host.env)) if (!ports.has(port)) ports.set(port, { port, isOptional: true });
+  const usualPorts = facts.exposedPorts ?? portsByName.get(facts.image.replace(/^.*\/|[:@][^/]*$/g, '')) ?? webPorts;
   if (ports.size === 0 && facts.expected?.isAlone === true) for (const port of usualPorts) ports.set(port, { port, isOptional: true });
   return [...ports.values()];
 }
@@ -87,7 +112,7 @@ function* work(host: Host, args: readonly string[], facts: ImageFacts, what: str
     }
   }
   if (!isMain) return 0;
-  host.output.write(`stand-in: nobody knows ${facts.image} here, so Terrarium plays ${what}: it works a little\n`);
+  host.output.write(`${introduce(facts, what)}: it works a little\n`);
   yield* host.clock.sleep(1000 + host.random.below(2000));
   host.output.write('stand-in: done\n');
   return 0;

@@ -64,7 +64,7 @@ export class Shell {
       this.variables.set(key, value);
       this.exported.add(key);
     }
-    this.cwd = host.env['PWD'] ?? host.env['HOME'] ?? '/';
+    this.cwd = host.env['PWD'] ?? '/';
     this.setVariable('PWD', this.cwd, true);
   }
 

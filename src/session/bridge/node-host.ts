@@ -259,6 +259,7 @@ const disk: Disk = {
   watch: unsupported,
   attributes: () => ({}),
   mayRead: () => true,
+  refusesWrite: unsupported,
   mountPoints: [],
   setAttributes: unsupported,
 };

@@ -2,7 +2,8 @@
 // other program.
 import type { Host, Program } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
-import { serveApp } from '../http-app.ts';
+import type { HttpRequest, HttpResponse } from '../../../wire/http.ts';
+import { answerWithFile, serveApp } from '../http-app.ts';
 import { imageProgram } from '../image-content.ts';
 import { imageVariable, readImageFacts } from '../image-facts.ts';
 import { standIn } from '../stand-in.ts';
@@ -41,25 +42,45 @@ const interpreterNamed = (name: string): Program => ({
     }
     if (first === '-m' && /^(http\.server|SimpleHTTPServer)$/.test(args[1] ?? ''))
       return yield* serveFolder(host, Number(args.find((arg) => /^\d+$/.test(arg)) ?? 8000));
-    const code = args[args.findIndex((arg) => /^(-c|-e|-wle|-r|--eval)$/.test(arg)) + 1];
-    const output = args.some((arg) => /^(-c|-e|-wle|-r|--eval)$/.test(arg)) ? evaluateOneLiner(code ?? '') : undefined;
-    if (output !== undefined) {
-      host.output.write(`${output}\n`);
-      return 0;
+    const code = args.find((_, at) => /^(-c|-e|-wle|-r|--eval)$/.test(args[at - 1] ?? ''));
+    const statements = code === undefined ? undefined : parseStatements(code);
+    if (statements === undefined) return yield* playProgram(host, name, args);
+    for (const statement of statements) {
+      if ('exitCode' in statement) return statement.exitCode;
+      if ('sleepMs' in statement) yield* host.clock.sleep(statement.sleepMs);
+      else host.output.write(`${statement.text}\n`);
     }
-    return yield* playProgram(host, name, args);
+    return 0;
   },
 });
+
+type Statement = { readonly text: string } | { readonly sleepMs: number } | { readonly exitCode: number };
+
+/** Reads code that only imports, prints, sleeps and exits. Returns undefined if it does anything else. */
+function parseStatements(code: string): readonly Statement[] | undefined {
+  const parts = code.match(/(?:"[^"]*"|'[^']*'|[^;\n])+/g) ?? [];
+  const statements = parts.filter((part) => !/^\s*((import|from|use|require) |$)/.test(part)).map(parseStatement);
+  return statements.every((statement) => statement !== undefined) ? statements : undefined;
+}
+
+function parseStatement(code: string): Statement | undefined {
+  const [, verb, number = '0'] = /^(?:\w+\.)?(sleep|exit)[ (]*(\d[\d.]*)?\)?$/.exec(code.trim()) ?? [];
+  if (verb === 'sleep') return { sleepMs: Number.parseFloat(number) * 1000 };
+  if (verb === 'exit') return { exitCode: Number.parseInt(number) % 256 };
+  const text = evaluateOneLiner(code);
+  return text === undefined ? undefined : { text };
+}
 
 /** Runs a stand-in for the user's own program. */
 function* playProgram(host: Host, name: string, args: readonly string[]): Task<number> {
   const facts = readImageFacts(host.env);
-  const shown = `${name} ${args.join(' ')}`.slice(0, 60);
+  // The stand-in takes the text after the last slash for its name, so the slashes become a similar sign.
+  const shown = `${name} ${args.join(' ')}`.slice(0, 60).replaceAll('/', '\u2215');
   const env = {
     ...host.env,
     [imageVariable]: JSON.stringify({ image: 'its program', ...facts, servers: facts?.servers?.includes(name) === false ? [] : [shown] }),
   };
-  return yield* standIn.main({ ...host, env, argv0: shown.replaceAll('/', '\u2215') }, args);
+  return yield* standIn.main({ ...host, env, argv0: shown }, args);
 }
 
 /** `print("hi")`, `console.log('hi')`, `print bpi(2000)` */
@@ -93,28 +114,17 @@ export function digitsOfPi(digits: number): string {
 }
 
 function* serveFolder(host: Host, port: number): Task<number> {
-  const folder = host.env['PWD'] ?? '/';
   host.output.write(`Serving HTTP on 0.0.0.0 port ${port} (http://0.0.0.0:${port}/) ...\n`);
-  return yield* serveApp(
-    host,
-    [port],
-    ({ path }) => {
-      const root = folder === '/' ? '' : folder;
-      const text = host.disk.readText(`${root}${path}${path.endsWith('/') ? 'index.html' : ''}`);
-      if (text !== undefined) return { status: 200, headers: { 'content-type': 'text/html' }, body: text };
-      if (!path.endsWith('/')) return { status: 404, headers: { 'content-type': 'text/html' }, body: 'File not found\n' };
-      const names = new Set(
-        host.disk.list(`${root}${path}`.replace(/(.)\/$/, '$1')).map((each) => each.slice(root.length + path.length).split('/')[0] ?? ''),
-      );
-      const items = [...names].map((name) => `<li><a href="${name}">${name}</a></li>\n`).join('');
-      return {
-        status: 200,
-        headers: { 'content-type': 'text/html' },
-        body: `<!DOCTYPE HTML>\n<title>Directory listing for ${path}</title>\n<ul>\n${items}</ul>\n`,
-      };
-    },
-    ({ method, path }, { status }, remote) =>
-      host.output.error(`${remote.slice(0, remote.lastIndexOf(':'))} - - "${method} ${path} HTTP/1.1" ${status} -\n`),
+  const root = (host.env['PWD'] ?? '').replace(/\/$/, '');
+  const answer = ({ path }: HttpRequest): HttpResponse => {
+    const file = answerWithFile(host, root, path);
+    if (file.status === 200 || !path.endsWith('/')) return file;
+    const names = new Set(host.disk.list(root + path).map((each) => each.slice(root.length + path.length).split('/')[0] ?? ''));
+    const items = [...names].map((name) => `<li><a href="${name}">${name}</a></li>\n`).join('');
+    return { ...file, status: 200, body: `<!DOCTYPE HTML>\n<title>Directory listing for ${path}</title>\n<ul>\n${items}</ul>\n` };
+  };
+  return yield* serveApp(host, [port], answer, ({ method, path }, { status }, remote) =>
+    host.output.error(`${remote.slice(0, remote.lastIndexOf(':'))} - - "${method} ${path} HTTP/1.1" ${status} -\n`),
   );
 }
 

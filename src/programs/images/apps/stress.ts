@@ -30,3 +30,18 @@ export const stress: Program = {
     return 0;
   },
 };
+
+/** The entry point of `vish/stress`, with which the documentation shows CPU limits: `-cpus 2 -mem-total 150Mi`. */
+export const vishStress: Program = {
+  name: imageProgram('vish-stress'),
+  *main(host, args) {
+    const words = args.flatMap((arg) => arg.split('='));
+    const value = (name: string) => words.find((_, at) => words[at - 1]?.replace(/^--?/, '') === name) ?? '0';
+    host.output.error(`Allocating "${value('mem-total')}" memory\n`);
+    host.usage.memoryBytes = 1_000_000 + wholeValue(value('mem-total'));
+    for (;;) {
+      yield* host.clock.sleep(1000);
+      host.usage.cpuMs += 1000 * (Number(value('cpus')) || 0);
+    }
+  },
+};
