@@ -91,13 +91,18 @@ export function* resolve(host: Host, name: string, type: DnsQuery['type'] = 'A')
     if (local.length > 0) return local;
     if (name === 'localhost') return ['127.0.0.1'];
   }
+  return (yield* lookUp(host, name, type)).values;
+}
+
+/** Asks the name servers, and also returns the full name that the search domains led to. Throws DnsError when there is no record. */
+export function* lookUp(host: Host, name: string, type: DnsQuery['type']): Task<{ fullName: string; values: readonly string[] }> {
   const config = parseResolvConf(host.disk.readText('/etc/resolv.conf') ?? '');
   let lastServer = '';
   for (const candidate of computeCandidates(name, config)) {
     const { server, records } = yield* askServers(host, config, name, { name: candidate, type });
     lastServer = server;
     const values = records.filter((record) => record.type === type).map((record) => record.value);
-    if (values.length > 0) return values;
+    if (values.length > 0) return { fullName: candidate, values };
   }
   throw new DnsError(`lookup ${name} on ${lastServer}:53: no such host`, true, false);
 }

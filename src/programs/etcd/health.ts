@@ -20,6 +20,8 @@ export function* handleHealth(server: EtcdServer, request: HttpRequest): Task<Ht
       if (reason !== '') return { status: 503, headers, body: `{"health":"false","reason":${JSON.stringify(reason)}}` };
       return { status: 200, headers, body: '{"health":"true","reason":""}' };
     }
+    case '/grpc.health.v1.Health/Check':
+      return { status: 200, headers: { 'content-type': 'application/grpc' }, body: { status: 'SERVING' } };
     case '/livez':
       // A member is live if it can read its own store. Losing the leader is no reason for a restart.
       if (server.state.hasAlarm('CORRUPT')) return corrupt;

@@ -166,6 +166,8 @@ export class Kubectl {
       this.readWarnings(stream.response.headers);
       return stream;
     } catch (error) {
+      // client-go wraps a failed upgrade, so kubectl prints it like any other error.
+      if (error instanceof ApiError && error.message.includes('unable to upgrade connection')) throw new CommandError(error.message);
       throw error instanceof ApiError ? asClientGo(error) : error;
     }
   }

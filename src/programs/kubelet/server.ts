@@ -251,7 +251,7 @@ function* openShell(
   const containerName = rest[rest.length - 1] ?? '';
   const running = kubelet.runtime.pod(worker.uid).containers.find((each) => each.metadata.name === containerName);
   if (running === undefined || running.state !== 'CONTAINER_RUNNING')
-    return text(404, `unable to upgrade connection: container not found ("${containerName}")`);
+    return text(500, `unable to upgrade connection: container not found ("${containerName}")`);
   const query = new Map(request.query);
   const isEnabled = (...names: readonly string[]): boolean => names.some((each) => query.get(each) === 'true' || query.get(each) === '1');
   const options = { containerId: running.id, tty: isEnabled('tty'), stdin: isEnabled('stdin', 'input') };

@@ -3,7 +3,8 @@ import type { Program } from '../../kernel/host.ts';
 import { aptTools } from './coreutils/apt.ts';
 import { archiveTools } from './coreutils/archive-tools.ts';
 import { fileTools } from './coreutils/file-tools.ts';
-import { df } from './coreutils/df.ts';
+import { compareTools } from './coreutils/compare-tools.ts';
+import { df, du } from './coreutils/df.ts';
 import { crictl } from './coreutils/crictl.ts';
 import { journalctl } from './coreutils/journalctl.ts';
 import { networkTools } from './coreutils/network-tools.ts';
@@ -30,6 +31,8 @@ export const coreutils: readonly Program[] = [
   ...aptTools,
   ...networkTools,
   df,
+  du,
+  ...compareTools,
   dd,
   fallocate,
   ...socketTools,

@@ -49,6 +49,12 @@ export function readFileText(disk: Disk, path: string): string | undefined {
   return disk.mayRead(path) ? contentText(disk, path) : undefined;
 }
 
+/** The size of a file, or of all files below a folder. */
+export function usedBytes(disk: Disk, path: string): number {
+  const files = isFile(disk, path) ? [path] : disk.list(path);
+  return files.reduce((sum, file) => sum + (disk.attributes(file).allocatedBytes ?? contentText(disk, file)?.length ?? 0), 0);
+}
+
 /** The reason why `readFileText` returned undefined. */
 export function whyUnreadable(disk: Disk, path: string): string {
   if (!isFile(disk, path)) return isFolder(disk, path) ? 'Is a directory' : 'No such file or directory';

@@ -1,6 +1,6 @@
-// df: how full the file systems are that a process sees: the root, and those in memory.
+// df and du: how full the file systems are that a process sees (the root, and those in memory), and how much a path takes.
 import type { Disk, Program } from '../../../kernel/host.ts';
-import { absolutePath } from '../files.ts';
+import { absolutePath, exists, usedBytes } from '../files.ts';
 import { getopt, simple } from './applet.ts';
 import { rootDisk } from '../../images/root-disk.ts';
 
@@ -23,8 +23,7 @@ function fileSystems(disk: Disk): readonly FileSystem[] {
   for (const path of [...disk.mountPoints].sort()) {
     const { sizeBytes } = disk.attributes(path);
     if (sizeBytes === undefined) continue;
-    const bytes = disk.list(path).reduce((sum, file) => sum + (disk.readText(file)?.length ?? 0), 0);
-    found.push({ name: 'tmpfs', path, size: Math.floor(sizeBytes / 1024), used: Math.ceil(bytes / 1024) });
+    found.push({ name: 'tmpfs', path, size: Math.floor(sizeBytes / 1024), used: Math.ceil(usedBytes(disk, path) / 1024) });
   }
   return found;
 }
@@ -55,4 +54,20 @@ export const df: Program = simple('df', (host, args) => {
       row([name, amount(size), amount(used), amount(size - used), `${size === 0 ? 0 : Math.ceil((used / size) * 100)}%`, path]),
     );
   return 0;
+});
+
+/** Prints one total for each path, as with -s. */
+export const du: Program = simple('du', (host, args) => {
+  const { flags, operands } = getopt(args, 'd:');
+  let code = 0;
+  for (const operand of operands.length === 0 ? ['.'] : operands) {
+    const path = absolutePath(host, operand);
+    const kilobytes = Math.ceil(usedBytes(host.disk, path) / 4096) * 4;
+    if (exists(host.disk, path)) host.output.write(`${flags.has('h') ? readable(kilobytes) : kilobytes}\t${operand}\n`);
+    else {
+      host.output.error(`du: ${operand}: No such file or directory\n`);
+      code = 1;
+    }
+  }
+  return code;
 });

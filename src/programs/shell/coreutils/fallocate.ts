@@ -1,7 +1,7 @@
 // fallocate and dd: create a file that takes up disk space and has no content. They are the way to fill a disk here.
 import type { Host, Program } from '../../../kernel/host.ts';
 import { rootDisk } from '../../images/root-disk.ts';
-import { absolutePath, isFolder } from '../files.ts';
+import { absolutePath, isFolder, usedBytes } from '../files.ts';
 import { getopt, simple } from './applet.ts';
 
 /** `10M` in bytes; NaN if the text is no size. */
@@ -12,11 +12,19 @@ function parseSize(text = ''): number {
   return bytes;
 }
 
+/** The free bytes of the tmpfs that holds the file, or else of an empty root disk. */
+function roomFor({ disk }: Host, path: string): number {
+  const mount = disk.mountPoints.find((each) => path.startsWith(`${each}/`)) ?? '/';
+  const { sizeBytes } = disk.attributes(mount);
+  if (sizeBytes === undefined) return rootDisk.sizeBytes - rootDisk.systemBytes;
+  return sizeBytes - usedBytes(disk, mount) + usedBytes(disk, path);
+}
+
 /** Returns the error, if any. */
 function allocate(host: Host, file: string, allocatedBytes: number): string | undefined {
   const path = absolutePath(host, file);
   if (path === '/dev/null') return undefined;
-  if (allocatedBytes > rootDisk.sizeBytes - rootDisk.systemBytes) return 'No space left on device';
+  if (allocatedBytes > roomFor(host, path)) return 'No space left on device';
   if (isFolder(host.disk, path)) return 'Is a directory';
   if (host.disk.read(path) === undefined) host.disk.write(path, '');
   host.disk.setAttributes(path, { allocatedBytes });

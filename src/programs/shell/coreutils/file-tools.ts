@@ -1,6 +1,6 @@
-// cat ls mkdir rmdir rm cp mv touch tee find basename dirname readlink du df stat chmod ln
+// cat ls mkdir rmdir rm cp mv touch tee find basename dirname stat chmod
 import type { Host, Program } from '../../../kernel/host.ts';
-import { absolutePath, contentText, entriesOf, exists, folderMarker, isFile, isFolder } from '../files.ts';
+import { absolutePath, contentText, entriesOf, exists, folderMarker, isFile, isFolder, usedBytes } from '../files.ts';
 import { globToRegExp } from '../glob.ts';
 import { applet, getopt, inputs, simple } from './applet.ts';
 
@@ -26,7 +26,7 @@ const ls = simple('ls', (host, args) => {
   const row = (name: string, path: string): string => {
     const folder = !isFile(host.disk, path);
     if (!long) return name + (folder && (flags.has('F') || flags.has('p')) ? '/' : '');
-    const size = folder ? 4096 : (contentText(host.disk, path) ?? '').length;
+    const size = folder ? 4096 : usedBytes(host.disk, path);
     const { uid = 0, gid = 0 } = host.disk.attributes(path);
     return (
       `${folder ? 'd' : '-'}${permissionText(modeOf(host, path))}    1 ${ownerText(uid).padEnd(8)} ` +
@@ -302,7 +302,7 @@ function statText(host: Host, path: string, shown: string, format: string): stri
     g: String(gid),
     G: ownerText(gid),
     n: shown,
-    s: String((contentText(host.disk, path) ?? '').length),
+    s: String(usedBytes(host.disk, path)),
     F: isFile(host.disk, path) ? 'regular file' : 'directory',
   };
   return format.replace(/%([a-zA-Z])/g, (whole, letter: string) => values[letter] ?? whole);
@@ -341,4 +341,7 @@ export const fileTools: readonly Program[] = [
   simple('mv', (host, args) => copy(host, 'mv', args, true)),
   chmod,
   simple('chown', () => 0),
+  // The terminal scrolls, so a pager has nothing to do.
+  { ...cat, name: 'less' },
+  { ...cat, name: 'more' },
 ];

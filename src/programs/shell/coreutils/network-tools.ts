@@ -2,12 +2,19 @@
 import { NetworkError } from '../../../kernel/network/network-error.ts';
 import type { Connection, Host, Program } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
-import { DnsError, isAddress, parseResolvConf, resolve, reverseName } from '../../../wire/dns-resolver.ts';
+import { DnsError, isAddress, lookUp, parseResolvConf, resolve, reverseName } from '../../../wire/dns-resolver.ts';
+import type { DnsQuery } from '../../../wire/dns.ts';
 import { applet, getopt } from './applet.ts';
 import { curl, wget } from './http-tools.ts';
 
 function serverOf(host: Host): string {
   return parseResolvConf(host.disk.readText('/etc/resolv.conf') ?? '').servers[0] ?? '127.0.0.1';
+}
+
+/** Machines without a name server know each other from /etc/hosts, which stands in for the DNS of their network. */
+function* ask(host: Host, name: string, type: DnsQuery['type']): ReturnType<typeof lookUp> {
+  const hasServer = serverOf(host) !== '127.0.0.1';
+  return hasServer ? yield* lookUp(host, name, type) : { fullName: name.replace(/\.$/, ''), values: yield* resolve(host, name, type) };
 }
 
 const nslookup = applet('nslookup', function* (host, args) {
@@ -24,11 +31,11 @@ const nslookup = applet('nslookup', function* (host, args) {
     const reverse = isAddress(name);
     const forwardType = type === 'SRV' || type === 'TXT' || type === 'PTR' ? type : 'A';
     const wanted = reverse ? 'PTR' : forwardType;
-    const values = yield* resolve(host, reverse ? `${reverseName(name)}.` : name, wanted);
+    const { fullName, values } = yield* ask(host, reverse ? `${reverseName(name)}.` : name, wanted);
     for (const value of values) {
       if (reverse) host.output.write(`${reverseName(name)}\tname = ${value}\n`);
-      else if (wanted === 'A') host.output.write(`Name:\t${name}\nAddress: ${value}\n`);
-      else host.output.write(`${name}\t${wanted === 'SRV' ? 'service' : 'text'} = ${value}\n`);
+      else if (wanted === 'A') host.output.write(`Name:\t${fullName}\nAddress: ${value}\n`);
+      else host.output.write(`${fullName}\t${wanted === 'SRV' ? 'service' : 'text'} = ${value}\n`);
     }
     host.output.write('\n');
     return 0;
@@ -47,27 +54,27 @@ const dig = applet('dig', function* (host, args) {
   const type = words.find((word) => ['A', 'SRV', 'PTR', 'TXT', 'AAAA', 'CNAME'].includes(word.toUpperCase()))?.toUpperCase() ?? 'A';
   const name = words.find((word) => word.toUpperCase() !== type) ?? '';
   const search = args.includes('+search');
+  let found = { fullName: name.replace(/\.$/, ''), values: [] as readonly string[] };
   try {
-    const values = yield* resolve(host, search || isAddress(name) ? name : `${name.replace(/\.$/, '')}.`, type as 'A');
-    if (short) host.output.write(values.map((value) => `${value}\n`).join(''));
-    else if (args.includes('+noall'))
-      host.output.write(values.map((value) => `${name.replace(/\.$/, '')}.\t30\tIN\t${type}\t${value}\n`).join(''));
-    else {
-      const answerLines = values.map((value) => `${name.replace(/\.$/, '')}.\t30\tIN\t${type}\t${value}\n`).join('');
-      host.output.write(`;; ANSWER SECTION:\n${answerLines}\n;; SERVER: ${serverOf(host)}#53(${serverOf(host)}) (UDP)\n`);
-    }
-    return 0;
+    found = yield* ask(host, search || isAddress(name) ? name : `${found.fullName}.`, type as DnsQuery['type']);
   } catch (error) {
     if (!(error instanceof DnsError)) throw error;
-    if (args.includes('+noall') && error.isNotFound) return 0;
-    if (!short || !error.isNotFound)
-      host.output.write(
-        error.isNotFound
-          ? `;; ->>HEADER<<- opcode: QUERY, status: NXDOMAIN\n\n;; QUESTION SECTION:\n;${name}.\tIN\t${type}\n`
-          : ';; communications error: timed out\n;; no servers could be reached\n',
-      );
-    return error.isNotFound ? 0 : 9;
+    if (!error.isNotFound) {
+      host.output.write(';; communications error: timed out\n;; no servers could be reached\n');
+      return 9;
+    }
   }
+  const { fullName, values } = found;
+  const answers = values.map((value) => `${fullName}.\t30\tIN\t${type}\t${value}\n`).join('');
+  const sections = [
+    `;; ->>HEADER<<- opcode: QUERY, status: ${answers === '' ? 'NXDOMAIN' : 'NOERROR'}\n`,
+    `;; QUESTION SECTION:\n;${fullName}.\tIN\t${type}\n`,
+    ...(answers === '' ? [] : [`;; ANSWER SECTION:\n${answers}`]),
+    `;; SERVER: ${serverOf(host)}#53(${serverOf(host)}) (UDP)\n`,
+  ];
+  if (short) host.output.write(values.map((value) => `${value}\n`).join(''));
+  else host.output.write(args.includes('+noall') ? answers : sections.join('\n'));
+  return 0;
 });
 
 /** There is no ICMP. An accepted or refused connection to port 7 counts as an echo reply. */

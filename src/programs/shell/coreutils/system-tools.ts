@@ -147,7 +147,8 @@ const watch = applet('watch', function* (host, args) {
 });
 
 const timeout = applet('timeout', function* (host, args) {
-  const at = args.findIndex((arg) => !arg.startsWith('-'));
+  const takesValue = (option = '') => ['-s', '-k', '--signal', '--kill-after'].includes(option);
+  const at = args.findIndex((arg, index) => !arg.startsWith('-') && !takesValue(args[index - 1]));
   const limitMs = parseSleep(args[at] ?? '');
   if (limitMs === undefined) {
     host.output.error('usage: timeout SECONDS COMMAND\n');

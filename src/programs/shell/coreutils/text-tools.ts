@@ -1,7 +1,8 @@
 // Small text filters: head, tail, wc, sort, uniq, cut, tr, seq, printf, base64, xargs, hexdump.
 import { bytesOf, decodeBase64, encodeBase64 } from '../../../api/meta/base64.ts';
 import { ascending } from '../../../api/meta/order.ts';
-import type { Program } from '../../../kernel/host.ts';
+import type { Host, Program } from '../../../kernel/host.ts';
+import type { Task } from '../../../kernel/task.ts';
 import { absolutePath, readFileText } from '../files.ts';
 import { unescape } from '../escapes.ts';
 import { runProgram } from '../launch.ts';
@@ -29,11 +30,24 @@ const head = applet('head', function* (host, args) {
   return code;
 });
 
+/** `tail /dev/zero` buffers one endless line. It is the usual way to run out of memory. */
+function* fillMemory({ usage, proc, clock, output }: Host): Task<number> {
+  const before = usage.memoryBytes;
+  try {
+    for (; usage.memoryBytes < proc.hardware().memoryBytes; yield* clock.sleep(250)) usage.memoryBytes += 50_000_000;
+  } finally {
+    usage.memoryBytes = before;
+  }
+  output.error('Killed\n');
+  return 137;
+}
+
 const tail = applet('tail', function* (host, args) {
   const { flags, values, operands } = getopt(
     args.map((arg) => arg.replace(/^-(\d+)$/, '-n$1')),
     'n:c:',
   );
+  if (operands[0] === '/dev/zero') return yield* fillMemory(host);
   const wanted = values.get('n') ?? '10';
   const pick = (lines: readonly string[]): readonly string[] =>
     wanted.startsWith('+') ? lines.slice(Number(wanted.slice(1)) - 1) : lines.slice(Math.max(0, lines.length - Number(wanted)));
@@ -139,8 +153,10 @@ const cut = applet('cut', function* (host, args) {
 });
 
 const tr = applet('tr', function* (host, args) {
-  const { flags, operands } = getopt(args, '');
-  const [from = '', to = ''] = operands.map(expandSet);
+  // Options end at the first set, which the second may resemble: `tr .: --`.
+  const first = args.findIndex((arg) => !/^-[cds]+$/.test(arg));
+  const { flags } = getopt(args.slice(0, first), '');
+  const [from = '', to = ''] = args.slice(args[first] === '--' ? first + 1 : first).map(expandSet);
   const text = yield* readAll(host);
   let out = '';
   for (const c of text) {

@@ -1,0 +1,95 @@
+// Pods that people copy from tutorials and charts, and the commands that they type into them.
+import { beforeAll, expect, it } from 'vitest';
+import { createCluster } from './create-cluster.ts';
+import { laptopOf } from './testing/laptop.ts';
+
+const { sh, ask, pass, apply, until } = laptopOf(createCluster('default', { seed: 1 }).world);
+
+let count = 0;
+/** Starts a pod that is never restarted, and returns its name. */
+function start(container: object, volumes: readonly object[] = []): string {
+  const name = `pod-${++count}`;
+  const spec = { restartPolicy: 'Never', containers: [{ name: 'c', ...container }], volumes };
+  expect(apply(JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec }))).toContain('created');
+  pass(30);
+  return name;
+}
+const statusOf = (pod: string) => sh(`kubectl get pod ${pod} --no-headers`).split(/\s+/).slice(1, 3).join(' ');
+const inBox = (script: string) => ask(`kubectl exec -i box -- sh <<'EOF'\n${script}\nEOF\n`);
+
+beforeAll(() => {
+  pass(40);
+  sh('kubectl run box --image=busybox -- sleep 9999 && kubectl wait --for=condition=Ready pod/box');
+});
+
+it.each([
+  ['import time; print("a; b"); time.sleep(3600)', '1/1 Running', /^a; b\n$/],
+  ['import sys\nsys.exit(3)', '0/1 Error', /^$/],
+  ['print(6 * 7)', '0/1 Completed', /^42\n$/],
+  ['from app import main; main()', '1/1 Running', /^stand-in: /],
+])('python -c %j is %s', (code, status, log) => {
+  const pod = start({ image: 'python:3.12', args: ['python', '-c', code] });
+  expect(statusOf(pod)).toBe(status);
+  expect(sh(`kubectl logs ${pod}`)).toMatch(log);
+});
+
+const hardened = { runAsUser: 1000, readOnlyRootFilesystem: true };
+it.each([
+  ['nginx', { runAsUser: 1000 }, [], 'mkdir() "/var/cache/nginx/client_temp" failed (13: Permission denied)'],
+  ['nginx', { readOnlyRootFilesystem: true }, [], 'mkdir() "/var/cache/nginx/client_temp" failed (30: Read-only file system)'],
+  ['nginx', hardened, ['/var/cache/nginx'], 'open() "/run/nginx.pid" failed (30: Read-only file system)'],
+  ['nginx', hardened, ['/var/cache/nginx', '/var/run'], 'ready for start up'],
+  ['nginxinc/nginx-unprivileged', { runAsUser: 1000 }, [], 'ready for start up'],
+])('%s with %j and volumes at %j logs %s', (image, securityContext, paths, log) => {
+  const volumeMounts = paths.map((mountPath, at) => ({ name: `v${at}`, mountPath }));
+  const pod = start(
+    { image, securityContext, volumeMounts },
+    volumeMounts.map(({ name }) => ({ name, emptyDir: {} })),
+  );
+  expect(sh(`kubectl logs ${pod}`)).toContain(log);
+  expect(statusOf(pod)).toBe(log.includes('failed') ? '0/1 Error' : '1/1 Running');
+});
+
+it('etcd passes the gRPC probe of the documentation', () => {
+  const command = 'etcd --data-dir /var/lib/etcd --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://127.0.0.1:2379';
+  const pod = start({ image: 'registry.k8s.io/etcd:3.5.1-0', command: command.split(' '), readinessProbe: { grpc: { port: 2379 } } });
+  expect(statusOf(pod)).toBe('1/1 Running');
+});
+
+it("another vendor's build of a known server listens on its usual port", () =>
+  expect(sh(`kubectl logs ${start({ image: 'bitnami/postgresql:16' })}`)).toContain('listens on 5432\n'));
+
+it.each([
+  { image: 'busybox', args: ['sh', '-c', 'tail /dev/zero'] },
+  { image: 'vish/stress', args: ['-mem-total', '150Mi'] },
+])('$args is killed at its memory limit', (container) =>
+  expect(statusOf(start({ ...container, resources: { limits: { memory: '100Mi' } } }))).toBe('0/1 OOMKilled'),
+);
+
+it('a container starts in its workingDir, and a volume in memory gets full', () => {
+  const container = { image: 'busybox', args: ['sleep', '999'], workingDir: '/m', volumeMounts: [{ name: 'm', mountPath: '/m' }] };
+  const pod = start(container, [{ name: 'm', emptyDir: { medium: 'Memory', sizeLimit: '10Mi' } }]);
+  const write = (file: string) => ask(`kubectl exec ${pod} -- dd if=/dev/zero of=${file} bs=1M count=6`);
+  expect(write('a')).toContain('6+0 records out');
+  expect(write('b')).toContain('No space left on device');
+  expect(sh(`kubectl exec ${pod} -- du -sh /m`)).toBe('6.0M\t/m\n');
+});
+
+it('exec into a crashing container says that it is not there', () => {
+  sh('kubectl run crash --image=busybox -- false');
+  until('kubectl get pod crash', /CrashLoopBackOff/);
+  expect(ask('kubectl exec crash -- ls')).toBe(
+    'error: Internal error occurred: unable to upgrade connection: container not found ("crash")\n',
+  );
+});
+
+it.each([
+  ['echo $HOME; pwd', '/root\n/\n'],
+  ['timeout -s 15 1 sleep 5; echo $?; timeout -k 1 5 echo done', '124\ndone\n'],
+  ["echo a.b:c | tr '.:' '--'", 'a-b-c\n'],
+  ['echo -n abc | md5sum', '900150983cd24fb0d6963f7d28e17f72  -\n'],
+  ['cd /tmp; echo a > a; echo b > b; diff a a && diff a b; echo $?', '--- a\n+++ b\n@@ -1 +1 @@\n-a\n+b\n1\n'],
+  ['mkdir /www; echo hi > /www/index.html; httpd -p 8080 -h /www; sleep 1; wget -qO- localhost:8080', 'hi\n'],
+  ['nslookup kubernetes.default', 'Name:\tkubernetes.default.svc.cluster.local\nAddress: 10.96.0.1\n'],
+  ['dig +search kubernetes', 'status: NOERROR\n\n;; QUESTION SECTION:\n;kubernetes.default.svc.cluster.local.\tIN\tA\n'],
+])('%s', (script, output) => expect(inBox(script)).toContain(output));
