@@ -64,16 +64,13 @@ export class LinearReads {
 
   /** One ReadIndex request serves all reads that arrived before it. */
   private *loop(): Task<void> {
-    const { host } = this;
     for (let round = 1; ; round++) {
       yield* this.signal.take();
       while (this.signal.poll() !== undefined);
       const group = this.queue.splice(0);
       if (group.length === 0) continue;
-      const cause = host.trace.cause;
       const error = yield* this.confirm(`${this.options.prefix}-${round}`);
-      const done = host.trace.cause;
-      for (const box of group) box.put(error === undefined ? {} : { error }, error === undefined ? done : cause);
+      for (const box of group) box.put(error === undefined ? {} : { error });
     }
   }
 

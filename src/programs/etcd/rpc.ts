@@ -52,12 +52,16 @@ export function* handleRpc(server: EtcdServer, request: HttpRequest): Task<HttpR
     return { response: { status: 200, headers: json }, run };
   }
   if (method === 'Lease/LeaseKeepAlive') return { response: { status: 200, headers: json }, run: (stream) => keepAlive(server, stream) };
+  const { cause } = server.host.trace;
   try {
     const body = yield* call(server, method, request.body ?? {});
     return { status: 200, headers: json, body };
   } catch (error) {
     if (!(error instanceof EtcdError)) throw error;
     return refuse(error.error);
+  } finally {
+    // Raft batches reads and writes, so another client's request may have ended the wait. The answer belongs to its own request.
+    server.host.trace.follow(cause);
   }
 }
 
