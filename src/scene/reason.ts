@@ -20,7 +20,7 @@ export function reasonFor({ machines, nodes, pods, processes }: Tables, id: stri
   const machine = machines.get(process?.machine ?? id.replace(/^machine:/, ''));
   if (machine === undefined) return reason('object');
   if (!machine.on) return reason('no-power', { node: machine.name });
-  if (process !== undefined) return reasonForProcess(process);
+  if (process !== undefined) return reasonForProcess(process, machine, processes);
   if (machine.provider !== undefined && machine.role === 'master') return reason('managed');
   if (machine.role !== 'master' && machine.role !== 'worker') return reason('outside');
   const node = nodes.get(machine.name);
@@ -36,9 +36,14 @@ function reasonForPod(pod: PodRecord, node: NodeRecord | undefined): Sentence {
   return reason(`pod-${pod.mark === 'pending' ? 'creating' : pod.mark}`, { node: pod.node, status: pod.status });
 }
 
-function reasonForProcess({ state, raft, lease, standby, pod }: ProcessRecord): Sentence {
+const dayMs = 86_400_000;
+
+function reasonForProcess(process: ProcessRecord, { skewMs = 0 }: MachineRecord, all: Tables['processes']): Sentence {
+  const { program, state, ready, raft, lease, standby, pod } = process;
   if (state !== 'running') return reason(state === 'frozen' ? 'frozen' : 'exited');
-  if (raft !== null && raft.members.length > 1) {
+  if (program === 'kube-apiserver' && !ready) return reason('no-store');
+  if (program === 'kube-apiserver' && skewMs > dayMs) return reason('clock-ahead', { days: Math.round(skewMs / dayMs) });
+  if (raft !== null && [...all.values()].some((other) => other.program === 'etcd' && other !== process)) {
     if (raft.role === 'leader') return reason('elected');
     return raft.leader === '' ? reason('leaderless') : reason('follows', { node: raft.leader });
   }

@@ -46,7 +46,6 @@ export interface RaftRecord {
   readonly leader: string;
   readonly lastIndex: number;
   readonly commitIndex: number;
-  readonly members: readonly string[];
 }
 
 export interface NodeRecord {

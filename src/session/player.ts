@@ -160,8 +160,9 @@ export class Player {
   }
 
   /** Ends the story after its last step and resumes the cluster. */
-  private endStory(): void {
-    this.told.end();
+  private endStory(waitedMs = 0): void {
+    if (this.told.story(this.findStory) === undefined) this.told.miss();
+    else this.told.end(waitedMs);
     this.toLive();
     this.isPlaying = true;
   }
@@ -255,8 +256,8 @@ export class Player {
       story: () => this.told.story(this.findStory)?.steps.length ?? 0,
     }[goal.kind];
     const isMet = (): boolean => reached() > goal.count;
-    // A story that is over will have no further step.
-    const isOver = (): boolean => goal.kind === 'story' && this.told.story(this.findStory)?.isOver === true;
+    // A story that is over will have no further step. One that ends without any step disappears.
+    const isOver = (): boolean => goal.kind === 'story' && this.told.story(this.findStory)?.isOver !== false;
     live.advance(goal.untilMs, () => isMet() || isOver() || stop());
     // Include all messages sent at this moment, so that the user can inspect and drop them together.
     if (goal.kind === 'message' && isMet()) live.advance(live.nowMs);
@@ -266,10 +267,11 @@ export class Player {
     this.goal = undefined;
     live.watchedFamily = undefined;
     this.isPlaying = goal.kind === 'moment' && goal.thenPlay;
-    if (goal.kind === 'moment') this.skippedMs = live.nowMs - (goal.untilMs - searchLimitMs);
+    const searchedMs = live.nowMs - (goal.untilMs - searchLimitMs);
+    if (goal.kind === 'moment') this.skippedMs = searchedMs;
     if (goal.kind === 'story') {
       if (isMet()) this.told.forward();
-      else this.endStory();
+      else this.endStory(searchedMs);
     }
     return true;
   }

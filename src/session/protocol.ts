@@ -265,7 +265,7 @@ export interface Frame {
 export interface ShownStory {
   /** Holds the steps up to and including the current one. */
   readonly story: Story;
-  /** Virtual time that passed since the step before, or since the beginning. */
+  /** Virtual time that passed since the step before. At the end: the time that was skipped to get there. */
   readonly sinceMs: number;
   /** The story's end is shown, no step any more. */
   readonly isAtEnd: boolean;

@@ -143,6 +143,15 @@ describe('a session', () => {
     expect(ready(driver)).toBe(2);
   });
 
+  it('skips no time for a line that has no story', () => {
+    const driver = started();
+    const beforeMs = driver.frame.nowMs;
+    driver.command({ do: 'run', machine: 'laptop', line: 'sleep 1' }, true);
+    expect(driver.frames.findLast((frame) => frame.story !== undefined)?.story).toBeNull();
+    expect(driver.frame.nowMs - beforeMs).toBeLessThan(5000);
+    expect(driver.frame.playing).toBe(true);
+  });
+
   it('answers a line that is typed while time stands still', () => {
     const driver = started();
     driver.control({ control: 'pause' });

@@ -11,6 +11,7 @@ export class ToldStory {
   /** Index of the step that is told; -1 before the first. */
   at = -1;
   isAtEnd = false;
+  private waitedMs = 0;
   private sent: ShownStory | undefined;
   /** The requested story does not exist, and the page must be told. */
   private isMissing = false;
@@ -40,7 +41,9 @@ export class ToldStory {
     this.at++;
   }
 
-  end(): void {
+  /** `waitedMs` is the virtual time that the player ran on to learn that no further step comes. */
+  end(waitedMs = 0): void {
+    this.waitedMs = waitedMs;
     this.isAtEnd = true;
   }
 
@@ -76,7 +79,7 @@ export class ToldStory {
     this.sent = {
       // Hide the later steps, and that the story is over, until the reader gets there.
       story: { ...story, steps, isOver: story.isOver && steps.length === story.steps.length, rest: isAtEnd ? story.rest : [] },
-      sinceMs: nowMs - beforeMs,
+      sinceMs: isAtEnd ? this.waitedMs : nowMs - beforeMs,
       isAtEnd,
       isSearching,
     };

@@ -9,4 +9,11 @@ export interface KubectlRequest {
   readonly path: string;
 }
 
-export type KubectlEvent = KubectlRequest;
+/** kubectl has printed what became of an object, as in `deployment.apps/web scaled`. */
+export interface KubectlReported {
+  readonly type: 'kubectl.reported';
+  /** `created`, `configured`, `unchanged`, `rolled back` ... */
+  readonly operation: string;
+}
+
+export type KubectlEvent = KubectlRequest | KubectlReported;

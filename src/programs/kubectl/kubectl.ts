@@ -187,6 +187,12 @@ export class Kubectl {
     };
   }
 
+  /** Prints what became of the object `kind/name`. */
+  report(name: string, operation: string): void {
+    this.line(`${name} ${operation}`);
+    this.host.trace.emit<KubectlEvent>({ type: 'kubectl.reported', operation });
+  }
+
   private emit(verb: string, path: string): void {
     this.host.trace.emit<KubectlEvent>({ type: 'kubectl.request', verb, path });
   }

@@ -15,7 +15,7 @@ function process(context: FoldContext, event: TraceEvent): ProcessRecord | undef
   return record?.table === 'process' ? record : undefined;
 }
 
-const noRaft: RaftRecord = { role: 'follower', term: 0, leader: '', lastIndex: 0, commitIndex: 0, members: [] };
+const noRaft: RaftRecord = { role: 'follower', term: 0, leader: '', lastIndex: 0, commitIndex: 0 };
 
 /** The last index that a leader said to be committed. */
 const committed = new WeakMap<FoldContext, number>();
@@ -35,13 +35,15 @@ export function foldEtcd(context: FoldContext, event: TraceEvent): void {
   const record = process(context, event);
   if (record === undefined) return;
   const raft = record.raft ?? noRaft;
+  // The log grows all the time, so it is not recorded as the cause of the member's state.
+  const advance = (log: Partial<RaftRecord>) => context.store.put({ ...record, raft: { ...raft, ...log } }, context.nowMs, 0);
   switch (data.type) {
     case 'etcd.started':
       namesOf(context).set(data.id, data.member);
       // A member that was restored from a snapshot begins with a shorter log.
       context.put({
         ...record,
-        raft: { ...raft, lastIndex: data.lastIndex, commitIndex: Math.min(raft.commitIndex, data.lastIndex), members: data.members },
+        raft: { ...raft, lastIndex: data.lastIndex, commitIndex: Math.min(raft.commitIndex, data.lastIndex) },
       });
       break;
     case 'etcd.role':
@@ -60,16 +62,16 @@ export function foldEtcd(context: FoldContext, event: TraceEvent): void {
       // An append carries how far its sender knows the log to be committed.
       const commitIndex =
         data.from === data.member ? raft.commitIndex : Math.max(raft.commitIndex, Math.min(committed.get(context) ?? 0, data.index));
-      context.put({ ...record, raft: { ...raft, lastIndex: data.index, commitIndex } });
+      advance({ lastIndex: data.index, commitIndex });
       break;
     }
     case 'etcd.committed':
       committed.set(context, data.index);
-      context.put({ ...record, raft: { ...raft, lastIndex: Math.max(raft.lastIndex, data.index), commitIndex: data.index } });
+      advance({ lastIndex: Math.max(raft.lastIndex, data.index), commitIndex: data.index });
       break;
     case 'etcd.revision':
       // Heartbeats carry commits but leave no event, so infer the commit index from the apply.
-      if (data.index > raft.commitIndex) context.put({ ...record, raft: { ...raft, commitIndex: data.index } });
+      if (data.index > raft.commitIndex) advance({ commitIndex: data.index });
       break;
     default:
       break;

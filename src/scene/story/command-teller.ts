@@ -30,6 +30,9 @@ export class CommandTeller extends Teller {
   private isAnswered = false;
   private defaults = 0;
   private refusal = 0;
+  /** kubectl's own word for the result, e.g. `configured`. It is `unchanged` only if that was true of every object. */
+  private operation: string | undefined;
+  private hasKubectlFailed = false;
   private readonly onlyReads: boolean;
 
   constructor(root: TraceEvent, context: StoryContext, flow: Flow) {
@@ -43,7 +46,7 @@ export class CommandTeller extends Teller {
     return this.onlyReads ? text('title.read') : (this.sequel?.title ?? text('title.command'));
   }
   protected get beats(): readonly string[] {
-    if (this.onlyReads || this.refusal !== 0) return ['ask', 'check', 'answer'];
+    if (this.onlyReads || this.refusal !== 0 || this.has('no-request')) return ['ask', 'check', 'answer'];
     return ['ask', 'check', 'record', ...(this.sequel?.beats ?? [])];
   }
   protected override get line(): string {
@@ -57,6 +60,9 @@ export class CommandTeller extends Teller {
 
   private get isFromOutside(): boolean {
     return this.root.data.type === 'gateway.request';
+  }
+  private get isDryRun(): boolean {
+    return /--dry-run(?!=none)/.test(this.line);
   }
   private get laptop(): Thing {
     return machineThing(this.root.machine);
@@ -92,11 +98,15 @@ export class CommandTeller extends Teller {
       case 'apiserver.responded':
         if (data.request === this.lead?.id) this.responded(event, data.code);
         return;
+      case 'kubectl.reported':
+        if (data.operation !== 'unchanged' || this.operation === undefined) this.operation = data.operation;
+        return;
       case 'process.exited':
-        if (event.machine === this.root.machine && data.name === 'kubectl') this.answered(event, data.code);
+        // A second kubectl on the machine is named `kubectl-2`.
+        if (event.machine === this.root.machine && /^kubectl(-\d+)?$/.test(data.name)) this.answered(event, data.code);
         return;
       case 'shell.done':
-        if (this.lead === undefined) this.stop();
+        if (this.lead === undefined) this.endWithoutRequest(event);
         return;
       default:
         if (data.type.startsWith('apiserver.') && this.lead !== undefined && this.stored === 0 && this.follows(event, this.lead.id))
@@ -147,6 +157,18 @@ export class CommandTeller extends Teller {
     );
   }
 
+  /** The line has ended, and the API server was never asked for a change. */
+  private endWithoutRequest(event: TraceEvent): void {
+    this.once('no-request');
+    if (this.hasKubectlFailed) {
+      this.tell(event, 'ask', 'ask.failed', {}, [this.laptop]);
+      this.fail('not-sent');
+    } else if (this.operation !== undefined && !this.isDryRun) {
+      this.tell(event, 'ask', 'ask.nothing', { word: this.operation }, [this.laptop]);
+      this.finish('no-change');
+    } else this.stop();
+  }
+
   private turnTo(request: Request): void {
     const next = sequelOf(this, request, this.line);
     if (!isBusy(next)) return;
@@ -173,6 +195,8 @@ export class CommandTeller extends Teller {
         tell(this.defaults > 0 ? 'check.defaults' : 'check.fields');
         return;
       case 'apiserver.refused':
+        // A disruption budget only delays a drain.
+        if (data.code === 429 && this.lead?.subresource === 'eviction') return;
         this.refusal = data.code;
         this.renew();
         tell(data.reason === 'AlreadyExists' ? 'refused.exists' : `refused.${refusals.has(data.code) ? data.code : 'other'}`, {
@@ -221,8 +245,10 @@ export class CommandTeller extends Teller {
     const request = this.open[at];
     if (request === undefined) return;
     this.open.splice(at, 1);
-    if (request.subresource !== '' && request.subresource !== 'scale') return;
+    if (!['', 'scale', 'eviction'].includes(request.subresource)) return;
     this.stored++;
+    // The story of a drain tells of evictions itself.
+    if (request.subresource === 'eviction') return;
     const server = partThing(request.server, 'kube-apiserver');
     const etcd = partThing(this.storeOf(request.server), 'etcd');
     const params = { kind: object.kind, name: spokenName(object.kind, name), revision };
@@ -258,6 +284,7 @@ export class CommandTeller extends Teller {
   }
 
   private answered(event: TraceEvent, code: number): void {
+    this.hasKubectlFailed = code !== 0;
     if (this.lead === undefined) return;
     this.isAnswered = true;
     const { client } = this.lead;
@@ -274,16 +301,17 @@ export class CommandTeller extends Teller {
     } else if (this.onlyReads) {
       this.tell(event, 'answer', 'read.printed', { client }, [this.laptop]);
       this.finish('read');
-    } else if (this.stored === 0) this.finish('no-change');
+    } else if (this.stored === 0) this.finish(this.isDryRun ? 'dry-run' : 'no-change');
     else if (this.sequel !== undefined) {
       if (code === 0) this.tellAnswer(event, this.sequel, client);
-      this.sequel.answered(event);
+      this.sequel.answered(event, code);
     }
   }
 
   private tellAnswer(event: TraceEvent, sequel: Sequel, client: string): void {
     const isLate = this.has('run.started') && sequel.answerKey === 'record.done';
-    const letters = [letter(this.server, this.laptop, 'word', { word: sequel.answerWord })];
-    this.tellNow(event, isLate ? 'record.printed' : sequel.answerKey, { client, word: sequel.answerWord }, [this.laptop], letters);
+    const word = this.operation ?? sequel.answerWord;
+    const letters = [letter(this.server, this.laptop, 'word', { word })];
+    this.tellNow(event, isLate ? 'record.printed' : sequel.answerKey, { client, word }, [this.laptop], letters);
   }
 }

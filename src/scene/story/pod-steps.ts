@@ -8,7 +8,10 @@ import { machineThing, partThing, podThing, type Thing } from './story.ts';
 import { letter, type Teller } from './teller.ts';
 
 /** Why the pod that is followed does not get ready. */
-export type Stuck = 'nowhere' | 'image' | 'registry' | 'crash';
+export type Stuck = 'nowhere' | 'image' | 'registry' | 'crash' | 'unready';
+
+/** How long a story waits for a pod that has a node, and of which nothing is heard. */
+const patienceMs = 120_000;
 
 type Of<T extends TracedEvent['type']> = TracedEvent & { readonly type: T };
 
@@ -55,6 +58,10 @@ export class PodSteps {
 
   see(event: TraceEvent): void {
     const data = event.data as TracedEvent;
+    if (this.followedNode !== '' && event.atMs > this.teller.latestMs + patienceMs && !this.teller.has('report.ready')) {
+      this.teller.tell(event, 'run', 'run.unready', this.names, [this.kubelet, this.followedThing]);
+      this.stuck = 'unready';
+    }
     switch (data.type) {
       case 'scheduler.decided':
         if (this.pods.has(data.pod)) this.decided(event, data);

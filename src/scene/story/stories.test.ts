@@ -17,6 +17,7 @@ for (const name of readdirSync(folder).filter((each) => each.endsWith('.txt') &&
     if (process.env['REWRITE'] !== undefined) writeFileSync(path, played);
     else expect(played).toBe(text);
     expect(played).not.toMatch(/(^|\s)!\w|\{\{/m);
+    expect(played, 'a story ends with a conclusion').not.toMatch(/^\((over|goes on)\)$/m);
   });
 }
 

@@ -63,7 +63,7 @@ export class Stories {
     if (this.awake.length === 0) return;
     for (const teller of this.awake) {
       teller.see(event);
-      if (event.atMs > teller.latestMs + longestPauseMs) teller.stop();
+      if (event.atMs > teller.latestMs + longestPauseMs) teller.finish('stalled');
     }
     this.rest();
   }

@@ -29,6 +29,9 @@ export function useWish(isPhone: boolean): { readonly wish: Wish; readonly turnT
   const showAll = useShown((shown) => shown.outside);
   const needed = useLesson((state) => state.machines);
   const [turned, setTurned] = useState<{ readonly from: string; readonly to: readonly string[] }>({ from: '', to: [] });
+  // When a story ends, a phone stays with the machines of its last step.
+  const [spokenLast, setSpokenLast] = useState('');
+  if (isPhone && spoken !== '' && spoken !== spokenLast) setSpokenLast(spoken);
 
   const named = [...spoken.split(' '), selected, chosenPod, ...way.map((place) => place.machine), ...needed].filter((name) => name !== '');
   const outside = [...machines.values()]
@@ -40,7 +43,7 @@ export function useWish(isPhone: boolean): { readonly wish: Wish; readonly turnT
     .map(({ name }) => name)
     .join(' ');
   const subject = named.join(' ');
-  const ranked = (turned.from === subject ? [...turned.to, ...named] : [...named, ...turned.to]).concat(busy ?? []).join(' ');
+  const ranked = (turned.from === subject ? [...turned.to, ...named] : [...named, ...turned.to]).concat(spokenLast, busy ?? []).join(' ');
   // Only a phone's layout depends on the focus. Elsewhere a change would render every machine again for nothing.
   const focus = isPhone ? ranked : '';
   const wish = useMemo(() => ({ outside: new Set(outside.split(' ')), focus: focus.split(' ') }), [outside, focus]);

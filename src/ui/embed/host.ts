@@ -2,11 +2,11 @@
 import { say } from '../i18n/say.ts';
 import { lessonStore } from '../panels/lesson/lesson-store.ts';
 import { runAndTell } from '../store/actions.ts';
-import { goToStep, settledStory } from '../store/go-to-step.ts';
+import { goToStep } from '../store/go-to-step.ts';
 import { runStore } from '../store/run-store.ts';
 import { settingsStore } from '../store/settings.ts';
 import { storyStore } from '../store/story-store.ts';
-import { nextStep, pauseAt, previousStep } from '../store/telling.ts';
+import { nextStep, pauseAt, previousStep, settledStory } from '../store/telling.ts';
 import { embedStore, isPlaying, restartScene, setPlaying, startScene } from './embed-store.ts';
 import { parseCommand, type SceneCommand, type SceneEvent } from './messages.ts';
 

@@ -87,6 +87,7 @@ export function addFormats({ services }: i18n): void {
   for (const particle of Object.keys(particles)) formatter.add(particle, (value: unknown) => withParticle(String(value), particle));
   formatter.add('and', (value: unknown, language: string | undefined) => joined(String(value), language ?? 'en'));
   formatter.add('word', (value: unknown) => numbers[Number(value)] ?? String(value));
+  formatter.add('all', (value: unknown) => (value === 2 ? 'Both' : `All ${numbers[Number(value)] ?? String(value)}`));
   formatter.add('capital', (value: unknown) => String(value).replace(/^./, (first) => first.toUpperCase()));
   formatter.add(
     'part',

@@ -18,6 +18,7 @@ export function Card() {
   const lesson = useLesson((state) => state.phase);
   const told = useStory((state) => state.told);
   const isBare = useRun((run) => run.run?.preset === 'bare');
+  const isUntouched = useRun((run) => run.inputs === 0);
   const card = useView((view) => view.card);
   if (phase === 'crashed' || phase === 'unsupported') return <Problem />;
   if (lesson !== 'list' || (card === 'lessons' && told === undefined))
@@ -28,5 +29,5 @@ export function Card() {
     );
   if (phase === 'starting' && location.hash.startsWith('#run=')) return <OpeningLink />;
   if (told !== undefined) return <StoryCard told={told} />;
-  return card === 'welcome' && !isBare ? <Welcome /> : <PlayCard />;
+  return card === 'welcome' && isUntouched && !isBare ? <Welcome /> : <PlayCard />;
 }

@@ -4,7 +4,7 @@ import { Button } from '../design/Button.tsx';
 import { clock } from '../i18n/format.ts';
 import { useSay } from '../i18n/say.ts';
 import { useRun } from '../store/run-store.ts';
-import { tell } from '../store/telling.ts';
+import { retell } from '../store/telling.ts';
 import { useView, viewStore } from '../store/view-store.ts';
 import { BareGuide } from './BareGuide.tsx';
 import { showWhatApplyDoes } from './first-story.ts';
@@ -51,7 +51,7 @@ export function PlayCard() {
           <ul className={css.done}>
             {done.map((moment) => (
               <li key={moment.id}>
-                <button type="button" onClick={() => tell(moment.id)} title={t('play.tell')}>
+                <button type="button" onClick={() => void retell(moment.id)} title={t('play.tell')}>
                   <time>{clock(moment.atMs).slice(0, -4)}</time>
                   <span>{say(moment.sentence)}</span>
                 </button>

@@ -9,7 +9,7 @@ import type { ShownStory } from '../../session/protocol.ts';
 import { span } from '../i18n/format.ts';
 import { useSay } from '../i18n/say.ts';
 import { storyStore, useStory } from '../store/story-store.ts';
-import { leaveStory, nextStep, previousStep, tell as begin } from '../store/telling.ts';
+import { leaveStory, nextStep, previousStep, retell } from '../store/telling.ts';
 import { takeOffer } from '../store/actions.ts';
 import { loadMotion } from '../design/motion.ts';
 import css from './story.module.css';
@@ -93,6 +93,7 @@ function Step({ told }: { readonly told: ShownStory }) {
           {text}
         </m.p>
         {!isAtEnd && step !== undefined && <small>{isSearching ? t('story.fast') : position.join(' · ')}</small>}
+        {isAtEnd && sinceMs >= longWaitMs && <small>{position.at(-1)}</small>}
       </div>
       <div className={css.keys}>
         <button
@@ -159,7 +160,7 @@ function Offered({ root, line }: { readonly root: number; readonly line: string 
         {line !== '' && <small>{line}</small>}
       </div>
       <div className={css.keys}>
-        <button type="button" className={css.next} onClick={() => begin(root)} data-watch-story>
+        <button type="button" className={css.next} onClick={() => void retell(root)} data-watch-story>
           {t('story.watch')}
         </button>
         <button type="button" className={css.key} aria-label={t('story.dismiss')} onClick={dismiss}>

@@ -32,12 +32,12 @@ function* nodesOf(k: Kubectl, name: string): Task<{ infos: Info[]; errors: unkno
 function* setUnschedulable(k: Kubectl, info: Info, wanted: boolean, dryRun: DryRun): Task<void> {
   const word = wanted ? 'cordoned' : 'uncordoned';
   if ((info.object.spec?.unschedulable === true) === wanted) {
-    k.line(`node/${info.name} already ${word}${dryRunSuffix(dryRun)}`);
+    k.report(`node/${info.name}`, `already ${word}${dryRunSuffix(dryRun)}`);
     return;
   }
   if (dryRun !== 'client')
     yield* patchObject(k, info, 'strategic', { spec: { unschedulable: wanted ? true : null } }, { manager: 'kubectl-drain', dryRun });
-  k.line(`node/${info.name} ${word}${dryRunSuffix(dryRun)}`);
+  k.report(`node/${info.name}`, `${word}${dryRunSuffix(dryRun)}`);
 }
 
 function cordonLike(name: 'cordon' | 'uncordon', short: string): Command {
@@ -104,7 +104,7 @@ export const drainCommand: Command = {
     for (const info of infos) {
       try {
         yield* drainNode(k, info.name, dryRun);
-        k.line(`node/${info.name} drained${dryRunSuffix(dryRun)}`);
+        k.report(`node/${info.name}`, `drained${dryRunSuffix(dryRun)}`);
       } catch (error) {
         if (isNetworkError(error)) throw error;
         k.err(`error: unable to drain node ${quote(info.name)} due to error: ${aggregate(error)}, continuing command...`);

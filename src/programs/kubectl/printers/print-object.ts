@@ -159,7 +159,7 @@ export class ResultPrinter {
   }
   print(object: Any, operation: string): void {
     if (this.printer !== undefined) this.k.out(this.printer(object));
-    else this.k.line(`${nameOf(object)} ${operation}`);
+    else this.k.report(nameOf(object), operation);
   }
 }
 

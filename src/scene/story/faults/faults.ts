@@ -43,14 +43,16 @@ export function faultTeller(root: TraceEvent, context: StoryContext): Teller | u
       return isNode(context, data.name) ? new Returned(root, context, data.name, 'on') : undefined;
     case 'fault.removed': {
       const { from, to } = data.rule;
-      const [machine = ''] = from.includes('*') ? to : from;
-      return isolates(data.rule) && isNode(context, machine) ? new Returned(root, context, machine, 'healed') : undefined;
+      const machine = (from.includes('*') ? to : from).find((name) => isNode(context, name));
+      return isolates(data.rule) && machine !== undefined ? new Returned(root, context, machine, 'healed') : undefined;
     }
     case 'process.frozen':
       return processLost(root, context, data.name, 'freeze');
     case 'process.exited':
       return processLost(root, context, data.name, 'kill');
     case 'process.thawed':
+      if (data.name === 'etcd' && etcdAfter(context.store.records(), {}).members.length > 1)
+        return new Returned(root, context, root.machine, 'thawed');
       return isElected(data.name) ? new LeaseWoken(root, context, data.name) : undefined;
     case 'machine.clock': {
       const machine = context.store.get(`machine:${data.name}`);

@@ -1,4 +1,4 @@
-// A machine is powered on or reconnected. It catches up and removes its obsolete pods.
+// A machine is powered on or reconnected, or its etcd wakes. It catches up and removes its obsolete pods.
 import type { TraceEvent } from '../../../kernel/world.ts';
 import type { Moment, Sentence } from '../../../session/protocol.ts';
 import type { TracedEvent } from '../../describe-event.ts';
@@ -15,7 +15,7 @@ export class Returned extends Teller {
   private readonly node: string;
   private readonly wasReady: boolean;
 
-  constructor(root: TraceEvent, context: StoryContext, node: string, how: 'on' | 'healed') {
+  constructor(root: TraceEvent, context: StoryContext, node: string, how: 'on' | 'healed' | 'thawed') {
     super(root, context);
     this.node = node;
     this.wasReady = this.isReady;
@@ -39,6 +39,7 @@ export class Returned extends Teller {
   override see(event: TraceEvent): void {
     const data = event.data as TracedEvent;
     if (event.machine === this.node) this.seeOwn(event, data);
+    else if (data.type === 'machine.on') this.tellNow(event, 'back.on-too', { node: shortMachine(data.name) }, [machineThing(data.name)]);
     if (!this.wasReady && this.isReady && this.once('ready'))
       this.tell(event, 'catches-up', 'back.ready', this.names, [this.machine, partThing(this.node, 'kubelet')]);
     const isSettled = this.wasReady || this.has('ready');

@@ -46,6 +46,9 @@ export class DeletedWorkload extends Sequel {
   }
 
   override answered(): void {
-    if (this.owned.oldPods.size === 0) this.teller.finish('deleted-plain', {});
+    const { kind, body } = this.request;
+    if ((body as { readonly propagationPolicy?: string } | undefined)?.propagationPolicy === 'Orphan') this.teller.finish('deleted-owner');
+    else if (['Namespace', 'Node', 'Service'].includes(kind)) this.teller.finish(`deleted-${kind.toLowerCase()}`);
+    else if (this.owned.oldPods.size === 0) this.teller.finish('deleted-plain');
   }
 }

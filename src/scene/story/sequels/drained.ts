@@ -2,23 +2,28 @@
 import type { Pod } from '../../../api/generated/core-v1.ts';
 import type { TraceEvent } from '../../../kernel/world.ts';
 import type { ObjectChange } from '../../folds/etcd.ts';
-import type {} from '../../folds/stored-object.ts';
+import type { PodRecord } from '../../records.ts';
 import type { TracedEvent } from '../../describe-event.ts';
 import { listOf, shortMachine, shortPod } from '../names.ts';
-import { machineThing, partThing, podThing } from '../story.ts';
+import { machineThing, partThing, podThing, type Offer } from '../story.ts';
 import { letter, text } from '../teller.ts';
 import { Sequel } from './sequel.ts';
 
 const mostRefusals = 3;
 
 export class Drained extends Sequel {
-  readonly title = text('title.drained', { node: shortMachine(this.request.name) });
+  /** If the node is cordoned already, the first request is an eviction. */
+  private readonly firstPod = [...this.teller.context.store.records()].find(
+    (record): record is PodRecord =>
+      record.table === 'pod' && record.namespace === this.request.namespace && record.name === this.request.name,
+  );
+  private readonly node = this.firstPod?.node ?? this.request.name;
+  readonly title = text('title.drained', { node: shortMachine(this.node) });
   readonly beats = ['leave', 'elsewhere'];
-  override readonly askKey = 'ask.cordon';
+  override readonly askKey = this.firstPod === undefined ? 'ask.cordon' : 'ask.cordoned';
   override readonly storedKey = 'drain.closed';
   override readonly answerKey = 'drain.done';
   override readonly answerWord = 'drained';
-  private readonly node = this.request.name;
   /** namespace/name of evicted pods; and of those that came instead -> their nodes. */
   private readonly left = new Set<string>();
   private readonly owners = new Set<string>();
@@ -28,7 +33,12 @@ export class Drained extends Sequel {
 
   override see(event: TraceEvent): void {
     const data = event.data as TracedEvent;
-    if (data.type === 'apiserver.received' && data.resource === 'pods/eviction' && this.teller.once('asked')) {
+    if (
+      data.type === 'apiserver.received' &&
+      data.resource === 'pods/eviction' &&
+      this.teller.once('asked') &&
+      this.firstPod === undefined
+    ) {
       const pod = `${data.namespace}/${data.name}`;
       const server = partThing(event.machine, 'kube-apiserver');
       this.teller.tell(
@@ -86,7 +96,12 @@ export class Drained extends Sequel {
     if (this.isAnswered) this.judge(event);
   }
 
-  override answered(event: TraceEvent): void {
+  override answered(event: TraceEvent, exitCode: number): void {
+    if (exitCode !== 0) {
+      const key = this.teller.has('asked') ? 'drain.stopped' : 'drain.refused';
+      this.teller.tell(event, 'leave', key, {}, [machineThing(this.teller.root.machine), machineThing(this.node)]);
+      return this.teller.fail('drain-failed', { node: shortMachine(this.node) }, this.uncordon);
+    }
     this.isAnswered = true;
     this.judge(event);
   }
@@ -105,14 +120,13 @@ export class Drained extends Sequel {
         { count: this.arrived.size, nodes },
         [...this.arrived.keys()].slice(0, 8).map(podThing),
       );
-    const node = this.node;
-    this.teller.finish(
-      'drained',
-      { node: shortMachine(node) },
-      {
-        label: text('offer.uncordon', { node: shortMachine(node) }),
-        command: { do: 'run', machine: 'laptop', line: `kubectl uncordon ${node}` },
-      },
-    );
+    this.teller.finish('drained', { node: shortMachine(this.node) }, this.uncordon);
+  }
+
+  private get uncordon(): Offer {
+    return {
+      label: text('offer.uncordon', { node: shortMachine(this.node) }),
+      command: { do: 'run', machine: 'laptop', line: `kubectl uncordon ${this.node}` },
+    };
   }
 }

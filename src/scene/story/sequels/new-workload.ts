@@ -47,11 +47,13 @@ export class NewWorkload extends WorkloadSequel {
     const { status } = workload;
     this.pods.wanted = this.request.kind === 'StatefulSet' ? 1 : (status?.desiredNumberScheduled ?? this.wanted);
     if (this.request.kind === 'Job') {
+      if ((status?.failed ?? 0) > 0) return this.teller.fail('job-failed');
       if ((status?.succeeded ?? 0) === 0) return;
       this.teller.tell(event, 'report', 'report.job', { pod: this.pods.followedName }, [this.controllers, ...this.podThings]);
       this.teller.finish('job', {});
       return;
     }
+    if (this.wanted === 0 && status?.observedGeneration !== undefined) return this.teller.finish('no-pods');
     const count = status?.desiredNumberScheduled ?? this.wanted;
     const isDone =
       status?.desiredNumberScheduled === undefined ? isWhole(workload, this.wanted) : count > 0 && status.numberReady === count;

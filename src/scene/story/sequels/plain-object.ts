@@ -11,6 +11,7 @@ export class PlainObject extends Sequel {
   readonly title = text('title.plain', { kind: this.request.kind, name: this.request.name });
   readonly beats: readonly string[] = [];
   override readonly answerKey = 'record.printed';
+  override readonly answerWord = this.request.verb === 'create' ? 'created' : 'configured';
 
   override answered(): void {
     const { kind } = this.request;

@@ -68,6 +68,7 @@ export class Scaled extends WorkloadSequel {
   private reason(): 'doubled' | 'newest' | 'any' {
     const leaving = this.before.filter((pod) => this.leaving.includes(`${pod.namespace}/${pod.name}`));
     const staying = this.before.filter((pod) => !leaving.includes(pod));
+    if (staying.length === 0) return 'any';
     const copies = (node: string) => this.before.filter((pod) => pod.node === node).length;
     if (leaving.every((pod) => copies(pod.node) > 1) && staying.some((pod) => copies(pod.node) === 1)) return 'doubled';
     const oldest = Math.min(...leaving.map((pod) => pod.createdMs));

@@ -17,6 +17,7 @@ export abstract class Sequel {
   readonly storedKey: string | undefined = undefined;
   /** The sentence key for the command's end. */
   readonly answerKey: string = 'record.done';
+  /** What the client prints, unless the trace knows better. It does for our own kubectl. */
   readonly answerWord: string = 'created';
 
   constructor(teller: Teller, request: Request) {
@@ -27,5 +28,5 @@ export abstract class Sequel {
   see(_event: TraceEvent): void {}
   changed(_event: TraceEvent, _change: ObjectChange): void {}
   /** The command has ended. */
-  answered(_event: TraceEvent): void {}
+  answered(_event: TraceEvent, _exitCode: number): void {}
 }

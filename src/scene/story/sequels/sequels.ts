@@ -5,14 +5,16 @@ import type { Teller } from '../teller.ts';
 import { DeletedPod } from './deleted-pod.ts';
 import { DeletedWorkload } from './deleted-workload.ts';
 import { Drained } from './drained.ts';
+import { NewPod } from './new-pod.ts';
 import { NewWorkload } from './new-workload.ts';
 import { NewService, PlainObject } from './plain-object.ts';
 import { Rollout } from './rollout.ts';
 import { Scaled } from './scaled.ts';
 import type { Sequel } from './sequel.ts';
+import { storedSpec } from './workload.ts';
 
 interface Spec {
-  readonly spec?: { readonly template?: unknown; readonly replicas?: number; readonly unschedulable?: boolean };
+  readonly spec?: { readonly template?: unknown; readonly replicas?: number; readonly nodeName?: string };
 }
 
 const workloads = new Set(['deployments', 'statefulsets', 'daemonsets', 'jobs', 'replicasets']);
@@ -23,9 +25,10 @@ export function sequelOf(teller: Teller, request: Request, line: string): Sequel
     if (resource === 'pods') return new DeletedPod(teller, request);
     return new DeletedWorkload(teller, request);
   }
-  if (resource === 'nodes' && /\bdrain\b/.test(line)) return new Drained(teller, request);
+  if ((resource === 'nodes' || request.subresource === 'eviction') && /\bdrain\b/.test(line)) return new Drained(teller, request);
   if (verb === 'create') {
     if (workloads.has(resource)) return new NewWorkload(teller, request);
+    if (resource === 'pods' && needsScheduler(request)) return new NewPod(teller, request);
     return resource === 'services' ? new NewService(teller, request) : new PlainObject(teller, request);
   }
   if (resource === 'deployments') {
@@ -35,15 +38,19 @@ export function sequelOf(teller: Teller, request: Request, line: string): Sequel
   return new PlainObject(teller, request);
 }
 
+const needsScheduler = ({ name, subresource, body }: Request): boolean =>
+  name !== '' && subresource === '' && (body as Spec | undefined)?.spec?.nodeName === undefined;
+
 /** A patch says only what changes; an update is compared with what is stored. */
-function changeOf(teller: Teller, { body, verb, subresource, namespace, name }: Request): typeof Scaled | typeof Rollout | undefined {
+function changeOf(teller: Teller, request: Request): typeof Scaled | typeof Rollout | undefined {
+  const { body, verb, subresource } = request;
   if (subresource === 'scale') return Scaled;
+  // `kubectl rollout undo` sends a JSON patch.
+  const paths = Array.isArray(body) ? body.map(({ path }: { readonly path?: unknown }) => String(path)) : [];
+  if (paths.some((path) => path.startsWith('/spec/template'))) return Rollout;
   const wanted = (body as Spec | undefined)?.spec;
   if (wanted === undefined) return undefined;
-  const stored =
-    verb === 'update'
-      ? (teller.context.keys.at(`/registry/deployments/${namespace}/${name}`, Infinity) as Spec | undefined)?.spec
-      : undefined;
+  const stored = verb === 'update' ? storedSpec(teller, request) : undefined;
   if (wanted.template !== undefined && (stored === undefined || !sameData(stored.template, wanted.template))) return Rollout;
   return wanted.replicas !== undefined && wanted.replicas !== stored?.replicas ? Scaled : undefined;
 }

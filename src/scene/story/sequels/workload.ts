@@ -1,4 +1,5 @@
 // Shared by all workload stories: controllers compare desired and actual state, pods come and go, and the status shows completion.
+import type { Deployment } from '../../../api/generated/apps-v1.ts';
 import type { TraceEvent } from '../../../kernel/world.ts';
 import type { Decision } from '../../../programs/kube-controller-manager/events.ts';
 import type { ObjectChange } from '../../folds/etcd.ts';
@@ -22,6 +23,7 @@ export interface Workload extends Stored {
     readonly desiredNumberScheduled?: number;
     readonly numberReady?: number;
     readonly succeeded?: number;
+    readonly failed?: number;
   };
 }
 
@@ -68,10 +70,18 @@ export abstract class WorkloadSequel extends Sequel {
     } else if (parts.resource === 'pods' && before === null) this.pods.add(`${parts.namespace}/${parts.name}`);
   }
 
-  /** A controller says something to the API server. */
-  protected control(event: TraceEvent, beat: string, key: string, params: Params, word: string, wordParams: Params = params): void {
+  /** A controller says something to the API server. `pods` are lit, too. */
+  protected control(
+    event: TraceEvent,
+    beat: string,
+    key: string,
+    params: Params,
+    word: string,
+    wordParams = params,
+    pods: readonly Thing[] = [],
+  ): void {
     const server = this.teller.serverOf(event.machine, 'kube-controller-manager') ?? partThing(this.request.server, 'kube-apiserver');
-    this.teller.tell(event, beat, key, params, [this.controllers, server], [letter(this.controllers, server, word, wordParams)]);
+    this.teller.tell(event, beat, key, params, [this.controllers, server, ...pods], [letter(this.controllers, server, word, wordParams)]);
   }
 
   protected get podThings(): readonly Thing[] {
@@ -82,6 +92,11 @@ export abstract class WorkloadSequel extends Sequel {
     const space = this.owned.namespace === 'default' ? '' : ` -n ${this.owned.namespace}`;
     return { label: text(`offer.${key}`, params), command: { do: 'run', machine: 'laptop', line: `${line}${space}` } };
   }
+}
+
+/** The spec of the Deployment that a request is about, as etcd has it now. */
+export function storedSpec({ context }: Teller, { namespace, name }: Request): Deployment['spec'] | undefined {
+  return (context.keys.at(`/registry/deployments/${namespace}/${name}`, Infinity) as Deployment | undefined)?.spec;
 }
 
 export const isWhole = ({ status }: Workload, wanted: number): boolean =>

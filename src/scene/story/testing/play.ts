@@ -93,6 +93,8 @@ export function playStory(script: string): string {
 
 /** Performs a story's offer. A shell line must succeed as written. */
 function takeOffer(live: LiveRun, { command, then = [] }: Offer): void {
+  // The story may end with its kubectl, before the shell has ended the line.
+  live.advance(live.nowMs);
   const codes: number[] = [];
   live.world.onTrace((event) => {
     live.scene.see(event);

@@ -22,7 +22,9 @@ export async function applyEditor(): Promise<void> {
   void check();
   showPanel('story');
   const { text, file } = editorStore.getState();
-  await applyYaml(text, file in examples ? `${file}.yaml` : 'my.yaml');
+  // A lesson's file keeps its name.
+  const name = file in examples ? `${file}.yaml` : file;
+  await applyYaml(text, /^\w[\w-]*\.yaml$/.test(name) ? name : 'my.yaml');
 }
 
 /** Monaco reads its translations when its modules first run, so load them first. */

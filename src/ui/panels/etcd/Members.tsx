@@ -13,7 +13,7 @@ import panels from '../panels.module.css';
 import css from './etcd.module.css';
 
 const shownCells = 8;
-const noRaft: RaftRecord = { role: 'follower', term: 0, leader: '', lastIndex: 0, commitIndex: 0, members: [] };
+const noRaft: RaftRecord = { role: 'follower', term: 0, leader: '', lastIndex: 0, commitIndex: 0 };
 
 export function Members() {
   const { t } = useTranslation('etcd');

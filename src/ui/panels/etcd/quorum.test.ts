@@ -16,7 +16,7 @@ function member(machine: string, raft: Partial<RaftRecord>, state: ProcessRecord
     lease: '',
     standby: false,
     pod: null,
-    raft: { role: 'follower', term: 2, leader: 'm1', lastIndex: 9, commitIndex: 9, members: ['m1', 'm2', 'm3'], ...raft },
+    raft: { role: 'follower', term: 2, leader: 'm1', lastIndex: 9, commitIndex: 9, ...raft },
   };
 }
 const on = () => true;

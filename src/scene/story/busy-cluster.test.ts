@@ -1,0 +1,39 @@
+// A command keeps its story when it meets the cluster's own requests. At high speeds the page stops in the middle of those.
+import { expect, it } from 'vitest';
+import { LiveRun } from '../../session/live-run.ts';
+import { openCluster } from '../../session/open-cluster.ts';
+import { newRun } from '../../session/opening.ts';
+
+const manifest = (value: string) => ({
+  name: 'a.yaml',
+  text: `{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {a: ${value}}}`,
+});
+const commands = [
+  [{ line: 'kubectl apply -f a.yaml', file: manifest('old') }, 'end.stored-configmap'],
+  [{ line: 'kubectl apply -f a.yaml', file: manifest('new') }, 'end.stored-configmap'],
+  [{ line: 'kubectl create configmap a' }, 'end.refused-409'],
+  [{ line: 'kubectl get configmaps' }, 'end.read'],
+  [{ line: 'kubectl delete configmap a' }, 'end.deleted-plain'],
+] as const;
+
+it.each(['default', 'ha'] as const)('%s: every story is the same, wherever its command falls among the writes of others', (preset) => {
+  const live = new LiveRun(openCluster, newRun(preset, 1));
+  const { scene } = live;
+  live.advance(60_000);
+  // Somebody else writes all the time.
+  live.perform({
+    do: 'spawn',
+    machine: 'laptop',
+    program: 'bash',
+    args: ['-c', 'for i in $(seq 99999); do kubectl annotate --overwrite ns default n=$i; done'],
+  });
+  for (const [command, end] of Array.from({ length: 30 }, () => commands).flat()) {
+    const { event } = live.perform({ do: 'run', machine: 'laptop', ...command });
+    const { linesDone } = live;
+    live.advance(live.nowMs + 5000, () => live.linesDone > linesDone);
+    const keys = scene.story(event)?.steps.map(({ sentence }) => sentence.key) ?? [];
+    const what = `${command.line} at ${live.nowMs} ms: ${keys.join()}`;
+    expect(scene.story(event)?.end?.sentence.key, what).toBe(end);
+    expect(new Set(keys).size, what).toBe(keys.length);
+  }
+});
