@@ -13,6 +13,12 @@ test('a shared link opens the same run at the same moment', async ({ terrarium, 
   await terrarium.speed(100);
   await terrarium.picture();
   await expect(terrarium.pods('ready', 'default/shared-')).toHaveCount(2, { timeout: 60_000 });
+  // The picture lags, as on a slow machine: Share opens before the last frames are shown.
+  await page.evaluate(() => {
+    const paint = requestAnimationFrame;
+    window.requestAnimationFrame = (draw) => window.setTimeout(() => paint(draw), 2000);
+  });
+  await page.waitForTimeout(200);
   await terrarium.press('page:time.pause');
   if (terrarium.phone) await terrarium.tab('more');
   await terrarium.press('header.share');

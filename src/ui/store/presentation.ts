@@ -52,7 +52,7 @@ export function receiveFrame(frame: Frame): void {
 function turnStory(told: ShownStory | null): void {
   const before = storyStore.getState().told;
   // On a new step, first apply the frames that the previous one held back.
-  if (waiting.length > 0) applyAll();
+  catchUp();
   if (told === null) {
     lettersUntilMs = 0;
     storyStore.setState({ told: undefined, isComing: false, letters: [], lit: undefined });
@@ -91,6 +91,11 @@ function tick(realMs: number): void {
   }
   const hasGhosts = scene.sweepGhosts(realMs);
   if (waiting.length > 0 || hasGhosts) schedule();
+}
+
+/** Shows every frame that has arrived, without waiting for a paint or a letter. */
+export function catchUp(): void {
+  if (waiting.length > 0) applyAll();
 }
 
 function applyAll(): void {

@@ -9,6 +9,7 @@ import { DialogFrame } from '../../design/DialogFrame.tsx';
 import { DialogTabs } from '../../design/DialogTabs.tsx';
 import { clock } from '../../i18n/format.ts';
 import { pageUrl } from '../../store/address.ts';
+import { catchUp } from '../../store/presentation.ts';
 import { runStore } from '../../store/run-store.ts';
 import { session } from '../../store/session-client.ts';
 import { settingsStore } from '../../store/settings.ts';
@@ -30,13 +31,15 @@ interface Shared {
 }
 
 async function packMoment(): Promise<Shared> {
+  // The session answers in order, so the frame of an earlier pause has arrived by then. The picture may still lag behind it.
+  const run = await session.query<Run>({ query: 'run' });
+  catchUp();
   const told = storyStore.getState().told?.story;
-  // The picture lags behind the sentence while a step's letters travel.
-  const momentMs = Math.max(runStore.getState().nowMs, told?.steps.at(-1)?.atMs ?? 0);
+  const momentMs = runStore.getState().nowMs;
   const story = told === undefined ? undefined : { root: told.root, step: Math.max(1, told.steps.length) };
   const { camera } = viewStore.getState();
   const packed = encodeLink({
-    run: await session.query<Run>({ query: 'run' }),
+    run,
     momentMs,
     language: settingsStore.getState().language,
     ...definedFields({ camera, story }),
