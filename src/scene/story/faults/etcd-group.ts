@@ -19,11 +19,13 @@ export interface Loss {
   readonly rule?: FaultRule;
 }
 
-const isAmong = (names: readonly string[], machine: string, other: string): boolean =>
-  names.includes(machine) || (names.includes('*') && machine !== other);
+/** `*` means every machine that the other side does not name. */
+const isOnSide = (side: readonly string[], otherSide: readonly string[], machine: string): boolean =>
+  side.includes(machine) || (side.includes('*') && !otherSide.includes(machine));
 
 function separates({ kind, from, to }: FaultRule, a: string, b: string): boolean {
-  return kind === 'cut' && ((isAmong(from, a, b) && isAmong(to, b, a)) || (isAmong(from, b, a) && isAmong(to, a, b)));
+  const leads = (one: string, other: string) => isOnSide(from, to, one) && isOnSide(to, from, other);
+  return kind === 'cut' && (leads(a, b) || leads(b, a));
 }
 
 /** `records` as they were before the loss. */

@@ -7,6 +7,7 @@ import { listOf, shortMachine } from '../names.ts';
 import { machineThing, partThing, type Offer, type Thing } from '../story.ts';
 import { letter, Teller, text, type StoryContext } from '../teller.ts';
 import type { EtcdGroup } from './etcd-group.ts';
+import { tellSameSide } from './same-side.ts';
 
 export type Loss = 'off' | 'cut' | 'freeze' | 'kill';
 
@@ -41,19 +42,7 @@ export class MemberLost extends Teller {
         this.deputies.add('load-balancer');
     }
     this.tell(root, 'silence', `member.${this.hasLed ? 'led' : 'followed'}-${how}`, this.names, [machineThing(this.lost), etcd(this.lost)]);
-    this.tellCompany();
-  }
-
-  /** A drawn line may leave workers and the laptop on the same side. */
-  private tellCompany(): void {
-    const data = this.root.data as TracedEvent;
-    const side = data.type === 'fault.added' ? [data.rule.from, data.rule.to].find((names) => names.includes(this.lost)) : undefined;
-    const others = (side ?? []).filter((name) => {
-      const machine = this.context.store.get(machineThing(name));
-      return name !== this.lost && machine?.table === 'machine' && ['master', 'worker', 'client'].includes(machine.role);
-    });
-    const params = { ...this.names, count: others.length, nodes: listOf(others.map(shortMachine)) };
-    if (others.length > 0) this.tell(this.root, 'silence', 'member.company', params, others.map(machineThing));
+    tellSameSide(this, this.lost);
   }
 
   private get names() {

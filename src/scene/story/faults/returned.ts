@@ -56,7 +56,8 @@ export class Returned extends Teller {
 
   private get outcome(): string {
     if (this.has('quorum')) return 'quorum-regained';
-    return this.has('cleared') ? 'back-replaced' : 'back';
+    if (this.has('cleared')) return 'back-replaced';
+    return this.wasReady && !this.has('follows') ? 'back-unnoticed' : 'back';
   }
 
   private seeOwn(event: TraceEvent, data: TracedEvent): void {

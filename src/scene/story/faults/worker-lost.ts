@@ -3,16 +3,19 @@ import type { Pod } from '../../../api/generated/core-v1.ts';
 import type { TraceEvent } from '../../../kernel/world.ts';
 import type { Sentence } from '../../../session/protocol.ts';
 import type { ObjectChange } from '../../folds/etcd.ts';
-import type {} from '../../folds/stored-object.ts';
 import type { PodRecord } from '../../records.ts';
 import type { TracedEvent } from '../../describe-event.ts';
+import { leaderOf } from '../leaders.ts';
 import { listOf, shortMachine, shortPod } from '../names.ts';
 import { machineThing, partThing, podThing, type Offer, type Thing } from '../story.ts';
 import { letter, Teller, text, type StoryContext } from '../teller.ts';
+import { tellSameSide } from './same-side.ts';
 
 /** The first seconds of a failure count timeouts twice, so the failure rate is measured after this delay. */
 const settleMs = 2000;
 const measureMs = 8000;
+/** By then a working control plane has noticed, also if it first had to elect a leader. */
+const noticedMs = 120_000;
 
 interface Slices {
   readonly endpoints?: readonly { readonly nodeName?: string; readonly conditions?: { readonly ready?: boolean } }[] | null;
@@ -25,8 +28,10 @@ export class WorkerLost extends Teller {
   private readonly node: string;
   /** `off` or `cut`: the end of the keys that speak of it. */
   private readonly how: 'off' | 'cut';
-  /** Pods that will have to be replaced: neither DaemonSets' nor static. */
+  /** The pods that the cluster will give up: neither DaemonSets' nor static. */
   private readonly doomed: readonly PodRecord[];
+  /** Those that get a replacement. A StatefulSet waits until the old pod is surely gone. */
+  private readonly replaceable: readonly PodRecord[];
   private readonly replacements = new Map<string, { node: string; isReady: boolean }>();
   private readonly requests = { ok: 0, failed: 0 };
   private failingSinceMs = 0;
@@ -45,9 +50,11 @@ export class WorkerLost extends Teller {
     this.remedy = remedy;
     this.doomed = [...context.store.records()].filter(
       (record): record is PodRecord =>
-        record.table === 'pod' && record.node === node && !record.isStatic && record.owner !== null && record.owner.kind !== 'DaemonSet',
+        record.table === 'pod' && record.node === node && !record.isStatic && record.owner?.kind !== 'DaemonSet' && record.mark !== 'done',
     );
+    this.replaceable = this.doomed.filter(({ owner }) => owner !== null && owner.kind !== 'StatefulSet');
     this.tell(root, 'unnoticed', `worker.${how}`, this.names, [this.machine]);
+    tellSameSide(this, node);
   }
 
   private get names() {
@@ -88,6 +95,9 @@ export class WorkerLost extends Teller {
       default:
     }
     this.judgeWait(event);
+    const isOverdue = this.silentMs === 0 && event.atMs > this.root.atMs + noticedMs && this.once('overdue');
+    if (isOverdue && leaderOf(this.context.store.records(), 'kube-controller-manager') === undefined)
+      this.finish('worker-unnoticed', this.names, this.remedy);
   }
 
   private second(event: TraceEvent, data: { readonly ok: number; readonly failed: number; readonly target: string }): void {
@@ -167,14 +177,14 @@ export class WorkerLost extends Teller {
       return;
     }
     if (!this.has('given-up')) return;
-    const owners = new Set(this.doomed.map((each) => each.owner?.uid));
+    const owners = new Set(this.replaceable.map((each) => each.owner?.uid));
     if (pod.metadata?.ownerReferences?.some((owner) => owners.has(owner.uid)) !== true) return;
     const known = this.replacements.get(name);
     if (known === undefined && pod.spec?.nodeName === undefined) this.replacements.set(name, { node: '', isReady: false });
     if (known === undefined) return;
     known.isReady = pod.status?.conditions?.some((each) => each.type === 'Ready' && each.status === 'True') === true;
     const all = [...this.replacements.values()];
-    if (all.length >= this.doomed.length && all.every((each) => each.isReady)) this.whole(event);
+    if (all.length >= this.replaceable.length && all.every((each) => each.isReady)) this.whole(event);
   }
 
   private givenUp(event: TraceEvent): void {
@@ -182,6 +192,8 @@ export class WorkerLost extends Teller {
       this.machine,
       ...this.doomed.slice(0, 8).map(thingOf),
     ]);
+    if (this.replaceable.length > 0) return;
+    this.finish(this.doomed.some(({ owner }) => owner !== null) ? 'worker-stateful' : 'deleted-alone', this.names, this.remedy);
   }
 
   private recreated(event: TraceEvent, { count, wanted }: { readonly count: number; readonly wanted: number }): void {
@@ -195,7 +207,7 @@ export class WorkerLost extends Teller {
     const place = this.replacements.get(pod);
     if (place !== undefined) place.node = node;
     const all = [...this.replacements.values()];
-    if (all.length < this.doomed.length || all.some((each) => each.node === '') || !this.once('placed')) return;
+    if (all.length < this.replaceable.length || all.some((each) => each.node === '') || !this.once('placed')) return;
     const scheduler = partThing(event.machine, 'kube-scheduler');
     const nodes = listOf(all.map((each) => shortMachine(each.node)));
     this.tell(
