@@ -75,6 +75,11 @@ it('a container starts in its workingDir, and a volume in memory gets full', () 
   expect(sh(`kubectl exec ${pod} -- du -sh /m`)).toBe('6.0M\t/m\n');
 });
 
+it('Redis reports its configuration in bytes', () => {
+  const pod = start({ image: 'redis', args: ['--maxmemory', '2mb'] });
+  expect(sh(`kubectl exec ${pod} -- redis-cli config get maxmemory`)).toBe('maxmemory\n2097152\n');
+});
+
 it('exec into a crashing container says that it is not there', () => {
   sh('kubectl run crash --image=busybox -- false');
   until('kubectl get pod crash', /CrashLoopBackOff/);

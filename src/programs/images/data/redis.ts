@@ -1,4 +1,5 @@
 // redis-server and redis-cli. Keys live in memory and in /data/dump.rdb; a replica follows its master and takes no writes.
+import { wholeValue } from '../../../api/meta/quantity.ts';
 import { civilTime, formatMicroTime, months } from '../../../api/meta/time.ts';
 import type { Host, Program } from '../../../kernel/host.ts';
 import { NetworkError } from '../../../kernel/network/network-error.ts';
@@ -28,6 +29,19 @@ function readSettings(host: Host, args: readonly string[]): ReadonlyMap<string, 
     settings.set(name, values.join(' ').replace(/^"(.*)"$/, '$1'));
   }
   return settings;
+}
+
+const defaults = new Map(Object.entries({ maxmemory: '0', 'maxmemory-policy': 'noeviction', appendonly: 'no', port: '6379' }));
+
+/** The answer to CONFIG GET, which gives sizes in bytes: `2mb` is 2097152, and `2m` is 2000000. */
+function describeSetting(settings: ReadonlyMap<string, string>, name: string): Reply {
+  const value = settings.get(name) ?? defaults.get(name) ?? '';
+  const [, digits, unit = '', binary] = /^(\d+)([kmg])(b)?$/i.exec(value) ?? [];
+  if (digits === undefined) return [name, value];
+  return [
+    name,
+    `${wholeValue(binary === undefined ? `${digits}${unit.toUpperCase().replace('K', 'k')}` : `${digits}${unit.toUpperCase()}i`)}`,
+  ];
 }
 
 class RedisServer {
@@ -118,7 +132,7 @@ class RedisServer {
         this.#save();
         return { ok: name === 'SAVE' ? 'OK' : 'Background saving started' };
       case 'CONFIG':
-        return [words[2] ?? '', this.#settings.get(words[2] ?? '') ?? ''];
+        return describeSetting(this.#settings, words[2] ?? '');
       case 'REPLICAOF':
       case 'SLAVEOF':
         return this.#changeMaster(words.slice(1));
