@@ -107,7 +107,7 @@ test('back, reload in the middle, and out', async ({ terrarium }) => {
   await expect(terrarium.pods('ready', 'default/nginx-')).toHaveCount(3, { timeout: 60_000 });
 });
 
-test('the past is seen on the line of time, acting there discards what came later; undo', async ({ terrarium }) => {
+test('the past is seen on the line of time, acting there discards what came later; undo brings it back', async ({ terrarium }) => {
   const { page } = terrarium;
   await terrarium.open();
   await terrarium.up();
@@ -127,6 +127,7 @@ test('the past is seen on the line of time, acting there discards what came late
   await expect(terrarium.pods('ready', 'default/early-')).toHaveCount(0);
   await page.locator('[data-undo]').click();
   await expect(terrarium.machine('w3-k8s')).not.toHaveAttribute('data-state', 'off');
+  await expect(terrarium.pods('ready', 'default/early-')).toHaveCount(2);
 });
 
 test('Hangul can be typed in the terminal, and stays what it was', async ({ terrarium }) => {

@@ -143,6 +143,22 @@ describe('a session', () => {
     expect(ready(driver)).toBe(2);
   });
 
+  it('brings back what a command in the past has discarded, when that command is undone', () => {
+    const driver = started();
+    const beforeMs = driver.frame.nowMs;
+    driver.pass(1000);
+    apply(driver);
+    driver.pass(8000);
+    expect(ready(driver)).toBe(2);
+    driver.control({ control: 'pause' });
+    driver.control({ control: 'seek', toMs: beforeMs });
+    for (const line of ['kubectl get pods', 'kubectl get nodes']) driver.command({ do: 'run', machine: 'laptop', line });
+    driver.control({ control: 'undo' });
+    expect(pods(driver)).toHaveLength(0);
+    driver.control({ control: 'undo' });
+    expect(ready(driver)).toBe(2);
+  });
+
   it('skips no time for a line that has no story', () => {
     const driver = started();
     const beforeMs = driver.frame.nowMs;

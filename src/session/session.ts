@@ -30,6 +30,13 @@ interface Replay {
   readonly then: (live: LiveRun) => void;
 }
 
+interface Fork {
+  readonly run: Run;
+  readonly endMs: number;
+  /** How many inputs the new run shares with this one. */
+  readonly shared: number;
+}
+
 function isOutside(command: Command): boolean {
   return command.do === 'request' || command.do === 'request-data' || command.do === 'request-end';
 }
@@ -41,6 +48,8 @@ export class Session {
   private readonly player: Player;
   private readonly frames: Frames;
   private replay: Replay | undefined;
+  /** The runs whose later part a command in the past has discarded, oldest first. Undo brings them back. */
+  private forks: Fork[] = [];
   private queued: ToSession[] = [];
   private isDead = false;
   private lastRealMs: number;
@@ -119,6 +128,7 @@ export class Session {
     if (player.isPast) {
       const untilMs = player.shownMs;
       const run: Run = { ...live.run, inputs: live.run.inputs.filter((input) => input.atMs <= untilMs) };
+      this.forks.push({ run: live.run, endMs: live.nowMs, shared: run.inputs.length });
       this.begin(run, untilMs, (forked) => this.act(forked, id, command, isTold));
       return;
     }
@@ -211,21 +221,28 @@ export class Session {
     this.isDead = false;
     this.replay = undefined;
     this.queued = [];
+    this.forks = [];
     player.isPlaying = playing;
     player.speed = speed;
     player.told.begin(undefined);
     this.begin(run, untilMs ?? run.inputs.at(-1)?.atMs ?? 0, () => undefined);
   }
 
-  /** Replays the run without its last input. */
+  /** Replays the run without its last input. If that input discarded a later part of the run, this part returns. */
   private undo(): void {
     const run = this.player.live?.run;
+    const fork = this.forks.at(-1);
+    if (run !== undefined && fork !== undefined && run.inputs.length <= fork.shared + 1) {
+      this.forks.pop();
+      return this.begin(fork.run, fork.endMs, () => undefined);
+    }
     const last = run?.inputs.at(-1);
     if (run !== undefined && last !== undefined) this.begin({ ...run, inputs: run.inputs.slice(0, -1) }, last.atMs, () => undefined);
   }
 
   /** Restarts the run without inputs. */
   private reset(): void {
+    this.forks = [];
     const run = this.player.live?.run;
     if (run !== undefined) this.begin({ ...run, inputs: [] }, run.inputs[0]?.atMs ?? 0, () => undefined);
   }

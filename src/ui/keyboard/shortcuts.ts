@@ -1,5 +1,5 @@
 // Keys of the whole page, by their place on the keyboard (event.code), so that they work while a Korean keyboard is on.
-import { changeSpeed, togglePlay } from '../player/controls.ts';
+import { changeSpeed, togglePlay, undo } from '../player/controls.ts';
 import { showPanel, type Panel } from '../layout/show-panel.ts';
 import { runStore } from '../store/run-store.ts';
 import { session } from '../store/session-client.ts';
@@ -20,7 +20,7 @@ export function listenToKeys(): () => void {
     if (event.defaultPrevented || isTyping(event.target)) return;
     if ((event.ctrlKey || event.metaKey) && event.code === 'KeyZ' && !event.shiftKey) {
       event.preventDefault();
-      if (runStore.getState().inputs > 0) session.control({ control: 'undo' });
+      undo();
       return;
     }
     if (event.ctrlKey || event.metaKey || event.altKey) return;

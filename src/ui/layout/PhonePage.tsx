@@ -31,6 +31,7 @@ export function PhonePage() {
       <TopBar compact />
       <div className={css.body} data-tab={tab}>
         {tab === 'story' && <StoryTab />}
+        {tab !== 'story' && <Past />}
         {(tab === 'terminal' || tab === 'yaml') && <DrawerBody name={tab} />}
         <Suspense fallback={null}>{tab === 'break' && <BreakList />}</Suspense>
         {tab === 'more' && <More />}

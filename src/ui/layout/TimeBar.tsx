@@ -7,7 +7,7 @@ import type { Moment } from '../../session/protocol.ts';
 import { Button } from '../design/Button.tsx';
 import { clock, speedText } from '../i18n/format.ts';
 import { say } from '../i18n/say.ts';
-import { setSpeed, speeds, togglePlay } from '../player/controls.ts';
+import { setSpeed, speeds, togglePlay, undo } from '../player/controls.ts';
 import { useRun } from '../store/run-store.ts';
 import { session } from '../store/session-client.ts';
 import { useStory } from '../store/story-store.ts';
@@ -49,12 +49,7 @@ export function TimeBar({ compact = false }: { readonly compact?: boolean }) {
           {t('dock.time')}
         </Button>
       )}
-      <Button
-        onClick={() => session.control({ control: 'undo' })}
-        disabled={inputs === 0}
-        title={`${t('time.undoLong')} (Ctrl Z)`}
-        data-undo
-      >
+      <Button onClick={undo} disabled={inputs === 0} title={`${t('time.undoLong')} (Ctrl Z)`} data-undo>
         {t('time.undo')}
       </Button>
     </section>
@@ -110,7 +105,7 @@ const Track = memo(function Track() {
         const text = textOf(moment);
         return (
           <button
-            key={moment.id}
+            key={`${moment.id} ${moment.lane}`}
             type="button"
             tabIndex={-1}
             className={line.mark}

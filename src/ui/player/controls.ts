@@ -1,4 +1,7 @@
-// The actions of the play button and the playback keys.
+// The actions of the play button and Undo, and of their keys.
+import { t } from 'i18next';
+import { say } from '../i18n/say.ts';
+import { showNews } from '../store/notices.ts';
 import { runStore } from '../store/run-store.ts';
 import { session } from '../store/session-client.ts';
 import { storyStore } from '../store/story-store.ts';
@@ -13,6 +16,17 @@ export function togglePlay(): void {
   const { playing } = runStore.getState();
   runStore.setState({ playing: !playing });
   session.control({ control: playing ? 'pause' : 'play' });
+}
+
+/** Takes back the last action, and says which one that was. */
+export function undo(): void {
+  const { inputs, moments } = runStore.getState();
+  if (inputs === 0) return;
+  const actions = moments.filter(({ lane }) => lane === 'input' || lane === 'fault');
+  // Some inputs leave no mark, such as a key pressed in the terminal. Then the last mark may belong to another one.
+  const last = actions.length === inputs ? actions.at(-1) : undefined;
+  showNews(last === undefined ? t('page:time.undone') : t('page:time.undoneWhat', { what: say(last.sentence) }));
+  session.control({ control: 'undo' });
 }
 
 export function setSpeed(speed: number): void {
