@@ -88,7 +88,11 @@ export class Scene {
     const { context } = this;
     context.nowMs = event.atMs;
     context.event = event.id;
-    if (isRoot) this.begin(event);
+    if (isRoot) {
+      // An input may end an earlier story, as when a machine gets its power back.
+      this.stories.see(event);
+      this.begin(event);
+    }
     this.wires.sweep(context);
     this.fold(event, type, source);
     if (root !== 0) {

@@ -5,7 +5,7 @@ import type { Flow } from '../flow.ts';
 import type { ObjectChange } from '../folds/etcd.ts';
 import { objectOfKey, type TracedEvent } from '../describe-event.ts';
 import { etcdAfter } from './faults/etcd-group.ts';
-import { shortMachine, spokenName } from './names.ts';
+import { shortMachine, shortPod, spokenName } from './names.ts';
 import { isRead, isWrite, requestOf, type Request } from './request.ts';
 import { isBusy, sequelOf } from './sequels/sequels.ts';
 import type { Sequel } from './sequels/sequel.ts';
@@ -297,7 +297,9 @@ export class CommandTeller extends Teller {
         [this.laptop],
         [letter(this.server, this.laptop, 'error', { code: this.refusal })],
       );
-      this.fail(`refused-${refusals.has(this.refusal) ? this.refusal : 'other'}`);
+      const name = this.refusal === 404 ? this.findFullName(this.lead) : undefined;
+      if (name !== undefined) this.fail('short-name', { name });
+      else this.fail(`refused-${refusals.has(this.refusal) ? this.refusal : 'other'}`);
     } else if (this.onlyReads) {
       this.tell(event, 'answer', 'read.printed', { client }, [this.laptop]);
       this.finish('read');
@@ -306,6 +308,13 @@ export class CommandTeller extends Teller {
       if (code === 0) this.tellAnswer(event, this.sequel, client);
       this.sequel.answered(event, code);
     }
+  }
+
+  /** The pod that the picture shows under the requested name. */
+  private findFullName({ resource, name, namespace }: Request): string | undefined {
+    for (const record of resource === 'pods' ? this.context.store.records() : [])
+      if (record.table === 'pod' && record.namespace === namespace && shortPod(record.name) === name) return record.name;
+    return undefined;
   }
 
   private tellAnswer(event: TraceEvent, sequel: Sequel, client: string): void {

@@ -2,7 +2,8 @@
 import type { TraceEvent } from '../../../kernel/world.ts';
 import type { Moment, Sentence } from '../../../session/protocol.ts';
 import type { TracedEvent } from '../../describe-event.ts';
-import { shortMachine } from '../names.ts';
+import { leads } from '../leaders.ts';
+import { listOf, shortMachine } from '../names.ts';
 import { machineThing, partThing, podThing, type Thing } from '../story.ts';
 import { Teller, text, type StoryContext } from '../teller.ts';
 
@@ -14,10 +15,15 @@ export class Returned extends Teller {
   protected readonly beats = ['returns', 'catches-up'];
   private readonly node: string;
   private readonly wasReady: boolean;
+  /** The machines that got their power back, this one first. */
+  private readonly nodes: string[];
+  /** The leader that this member has heard from. */
+  private leader = '';
 
   constructor(root: TraceEvent, context: StoryContext, node: string, how: 'on' | 'healed' | 'thawed') {
     super(root, context);
     this.node = node;
+    this.nodes = [node];
     this.wasReady = this.isReady;
     this.tell(root, 'returns', `back.${how}`, this.names, [this.machine]);
   }
@@ -33,13 +39,17 @@ export class Returned extends Teller {
     return record?.table === 'node' && record.ready === 'True';
   }
   protected get title(): Sentence {
-    return text('title.back', this.names);
+    return text('title.back', { count: this.nodes.length, nodes: listOf(this.nodes.map(shortMachine)) });
   }
 
   override see(event: TraceEvent): void {
     const data = event.data as TracedEvent;
     if (event.machine === this.node) this.seeOwn(event, data);
-    else if (data.type === 'machine.on') this.tellNow(event, 'back.on-too', { node: shortMachine(data.name) }, [machineThing(data.name)]);
+    else if (data.type === 'machine.on') {
+      this.nodes.push(data.name);
+      this.tellNow(event, 'back.on-too', { node: shortMachine(data.name) }, [machineThing(data.name)]);
+    }
+    this.tellLeader(event);
     if (!this.wasReady && this.isReady && this.once('ready'))
       this.tell(event, 'catches-up', 'back.ready', this.names, [this.machine, partThing(this.node, 'kubelet')]);
     const isSettled = this.wasReady || this.has('ready');
@@ -57,19 +67,27 @@ export class Returned extends Teller {
   private get outcome(): string {
     if (this.has('quorum')) return 'quorum-regained';
     if (this.has('cleared')) return 'back-replaced';
-    return this.wasReady && !this.has('follows') ? 'back-unnoticed' : 'back';
+    if (this.has('follows')) return 'back';
+    const machine = this.context.store.get(this.machine);
+    if (machine?.table === 'machine' && machine.role !== 'worker') return 'repaired';
+    return this.wasReady ? 'back-unnoticed' : 'worker-back';
+  }
+
+  /** A new leader's messages may arrive before the picture shows that it leads. */
+  private tellLeader(event: TraceEvent): void {
+    const { leader } = this;
+    if (leader === '' || this.has('follows')) return;
+    const record = this.context.store.get(`process:${leader}/etcd`);
+    if (record?.table !== 'process' || !leads(record) || !this.once('follows')) return;
+    const lit = [this.node, leader].map((machine) => partThing(machine, 'etcd'));
+    this.tellNow(event, 'back.follows', { ...this.names, leader: shortMachine(leader) }, lit);
   }
 
   private seeOwn(event: TraceEvent, data: TracedEvent): void {
     const etcd = partThing(this.node, 'etcd');
     switch (data.type) {
       case 'etcd.role':
-        if (data.role === 'follower' && data.leader !== '' && data.leader !== this.node && this.once('follows'))
-          this.tell(event, 'returns', 'back.follows', { ...this.names, leader: shortMachine(data.leader) }, [
-            etcd,
-            partThing(data.leader, 'etcd'),
-          ]);
-
+        if (data.role === 'follower' && data.leader !== this.node) this.leader = data.leader;
         return;
       case 'etcd.appended':
         if (data.from !== data.member && this.has('follows') && this.once('copies'))

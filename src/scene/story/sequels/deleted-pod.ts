@@ -78,6 +78,8 @@ export class DeletedPod extends Sequel {
     if (before === null && owner !== undefined && after?.metadata?.ownerReferences?.some((each) => each.uid === owner) === true)
       this.replacement.add(name);
     if (!this.isGone || !this.teller.has('report.ready') || !this.replacement.pods.has(name)) return;
-    this.teller.finish('deleted-pod', {});
+    const machine = this.replacement.followedNode;
+    const label = text('offer.power-off', { node: shortMachine(machine) });
+    this.teller.finish('deleted-pod', {}, { label, command: { do: 'power', machine, on: false } });
   }
 }

@@ -65,6 +65,7 @@ export function playStory(script: string): string {
     inputs: [],
   });
   let root = 0;
+  let rootMs = 0;
   let startMs = 0;
   let isMarked = false;
   for (const line of actions) {
@@ -72,7 +73,7 @@ export function playStory(script: string): string {
     startMs = Number(at) * 1000;
     live.advance(startMs);
     const { event } = live.perform(parseAction(fillIn(live, action)));
-    if (!isMarked) root = event;
+    if (!isMarked) [root, rootMs] = [event, startMs];
     isMarked ||= mark !== '';
   }
   const { scene } = live;
@@ -88,7 +89,7 @@ export function playStory(script: string): string {
   }
   const story = scene.story(root);
   if (story?.end?.next !== undefined) takeOffer(live, story.end.next);
-  return story === undefined ? 'no story\n' : write(story, startMs);
+  return story === undefined ? 'no story\n' : write(story, rootMs);
 }
 
 /** Performs a story's offer. A shell line must succeed as written. */
