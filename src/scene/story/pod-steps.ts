@@ -8,10 +8,17 @@ import { machineThing, partThing, podThing, type Thing } from './story.ts';
 import { letter, type Teller } from './teller.ts';
 
 /** Why the pod that is followed does not get ready. */
-export type Stuck = 'nowhere' | 'image' | 'registry' | 'crash' | 'unready';
+export type Stuck = 'nowhere' | 'image' | 'registry' | 'limit' | 'password' | 'crash' | 'unready';
 
 /** How long a story waits for a pod that has a node, and of which nothing is heard. */
 const patienceMs = 120_000;
+
+/** What the runtime's message says about a failed pull. Any other message means that the registry did not answer. */
+const pullProblems = [
+  ['limit', /toomanyrequests/i],
+  ['image', /not found|does not exist|denied/i],
+  ['password', /unauthorized|authorization failed|no basic auth/i],
+] as const;
 
 type Of<T extends TracedEvent['type']> = TracedEvent & { readonly type: T };
 
@@ -117,7 +124,13 @@ export class PodSteps {
         return;
       case 'kubelet.backoff':
         if (this.trouble === undefined || this.stuck !== undefined) return;
-        teller.tell(event, 'run', `run.wait-${this.trouble}`, { ...this.names, seconds: Math.round(data.delayMs / 1000) }, lit);
+        teller.tell(
+          event,
+          'run',
+          this.trouble === 'crash' ? 'run.wait-crash' : 'run.wait-registry',
+          { ...this.names, seconds: Math.round(data.delayMs / 1000) },
+          lit,
+        );
         this.stuck = this.trouble;
         return;
       default:
@@ -202,18 +215,18 @@ export class PodSteps {
 
   private pullFailed(event: TraceEvent, { image, message }: Of<'kubelet.pull-failed'>): void {
     if (!this.teller.once('run.no-image')) return;
-    const isMissing = /not found|does not exist|denied/i.test(message);
-    this.trouble = isMissing ? 'image' : 'registry';
+    const trouble = pullProblems.find(([, pattern]) => pattern.test(message))?.[0] ?? 'registry';
+    this.trouble = trouble;
     const host = /^[^/]+\.[^/]+(?=\/)/.exec(image)?.[0] ?? 'docker.io';
     const [registry, runtime] = [machineThing(host), partThing(this.followedNode, 'containerd')];
     const params = { ...this.names, registry: host, image: image.slice(image.lastIndexOf('/') + 1) };
     this.teller.tell(
       event,
       'run',
-      isMissing ? 'run.no-image' : 'run.no-registry',
+      `run.no-${trouble}`,
       params,
       [registry, runtime, this.followedThing],
-      [letter(runtime, registry, 'wants-image', params, !isMissing)],
+      [letter(runtime, registry, 'wants-image', params, trouble === 'registry')],
     );
   }
 

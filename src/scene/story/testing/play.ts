@@ -32,6 +32,8 @@ export function parseAction(text: string): Command {
       return { do: 'traffic', name: 'client', target: what, ratePerSecond: Number(more) };
     case 'fill':
       return { do: 'fill-disk', machine, folder: more, full: true };
+    case 'limit':
+      return { do: 'limit-pulls', machine, on: true };
     case 'skew':
       return { do: 'skew', machine, ms: Number(more) * 86_400_000 };
     default: {
