@@ -16,8 +16,9 @@ const patienceMs = 120_000;
 /** What the runtime's message says about a failed pull. Any other message means that the registry did not answer. */
 const pullProblems = [
   ['limit', /toomanyrequests/i],
-  ['image', /not found|does not exist|denied/i],
-  ['password', /unauthorized|authorization failed|no basic auth/i],
+  ['image', /not found/i],
+  // Registries do not tell a private image from a missing one.
+  ['password', /denied|unauthorized|authorization failed/i],
 ] as const;
 
 type Of<T extends TracedEvent['type']> = TracedEvent & { readonly type: T };
