@@ -48,6 +48,7 @@ test('light and dark, one cluster and another', async ({ terrarium }, info) => {
   await look(terrarium, named('broken'));
   await terrarium.disaster('master-cut-off');
   await steps(terrarium, 3);
+  await expect(terrarium.thing('process:m3-k8s/etcd')).toContainText(language === 'ko' ? '이전 리더' : 'old leader');
   await look(terrarium, named('cut'));
 });
 

@@ -30,6 +30,14 @@ function lacksMajority({ faults, processesByMachine }: SceneState, machine: stri
   return sideOf(faults.values(), machine) === 'small' && chipProcess(processesByMachine.get(machine), 'etcd')?.raft?.leader === '';
 }
 
+/** Whether a member leads in a later term. A leader that is cut off does not know that for a moment. */
+function hasLaterLeader({ machines, processesByMachine }: SceneState, term: number): boolean {
+  return [...machines.values()].some(({ name, role }) => {
+    const raft = role === 'worker' ? undefined : chipProcess(processesByMachine.get(name), 'etcd')?.raft;
+    return raft?.role === 'leader' && raft.term > term;
+  });
+}
+
 interface TileProps {
   readonly machine: string;
   readonly part: Part;
@@ -50,6 +58,7 @@ export const PartTile = memo(function PartTile({ machine, part, rect, face, on, 
   const isStranded = useScene((scene) => part !== 'etcd' && (ownLook === 'leads' || ownLook === 'ready') && lacksMajority(scene, machine));
   const look = isStranded ? 'starting' : ownLook;
   const raft = on && process?.state === 'running' ? (process.raft ?? undefined) : undefined;
+  const isDeposed = useScene((scene) => !isAlone && raft?.role === 'leader' && hasLaterLeader(scene, raft.term));
   const isWell = look === 'ready' || look === 'leads';
   const activity = useStory(({ told }) => {
     const step = told?.isAtEnd === false ? told.story.steps.at(-1) : undefined;
@@ -68,6 +77,7 @@ export const PartTile = memo(function PartTile({ machine, part, rect, face, on, 
     return word(`state.${look}`);
   };
   const raftWord = (record: RaftRecord): string => {
+    if (isDeposed) return word('etcd.deposed');
     if (record.role === 'follower' && record.leader === '') return word('etcd.leaderless');
     return rect.w < 124 ? t(`raft.${record.role}`) : word(`etcd.${record.role}`, { term: record.term });
   };
