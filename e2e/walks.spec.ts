@@ -8,7 +8,7 @@ test.setTimeout(240_000);
 
 const boutique = '../shared/manifests/online-boutique.yaml';
 
-/** Light is looked at in English, dark in Korean; accessibility.spec.ts looks at both. */
+/** Light is looked at in English, dark in Korean. */
 async function axe(terrarium: Terrarium): Promise<void> {
   await terrarium.page.emulateMedia({ colorScheme: terrarium.language === 'ko' ? 'dark' : 'light' });
   // Colours change over a moment.
@@ -27,10 +27,11 @@ test('one master: it is up, a worker dies under traffic, guestbook and online-bo
       ['etcd', /leads/],
       ['kube-scheduler', /leads/],
       ['kube-controller-manager', /leads/],
-      ['kubelet', /ready/],
     ] as const)
       await expect(page.locator(`[data-machine="m-k8s"] [data-thing^="process:m-k8s/${part}"]`)).toHaveAttribute('data-look', look);
-    await expect(terrarium.pods('ready', 'coredns')).toHaveCount(2);
+    await expect(terrarium.thing('process:w1-k8s/kubelet')).toHaveAttribute('data-look', 'ready');
+    // A phone draws only the control plane on a master.
+    if (!terrarium.phone) await expect(terrarium.pods('ready', 'coredns')).toHaveCount(2);
   });
   await test.step('a Service with six pods', async () => {
     await terrarium.applyFromEditor('service');
