@@ -1,6 +1,6 @@
 // Which packets may enter and leave a namespace: the filter rules of a machine, as a network policy's agent programs them.
 import type { FilterChain, FilterPeer, FilterPort, PacketFilter, Transport } from '../host.ts';
-import { cidrContains, parseCidr, parseIpv4 } from './cidr.ts';
+import { isInRanges } from './cidr.ts';
 
 /** The first packet of a connection, as the machine's forward chain sees it: after the destination was rewritten, before the source is. */
 export interface FilteredPacket {
@@ -54,13 +54,7 @@ function accepts(chain: FilterChain, direction: FilterDirection, packet: Filtere
 
 function isPeer(peer: FilterPeer, address: string): boolean {
   if ('addresses' in peer) return peer.addresses.has(address);
-  const number = parseIpv4(address);
-  if (number === undefined) return false;
-  const isIn = (text: string): boolean => {
-    const cidr = parseCidr(text);
-    return cidr !== undefined && cidrContains(cidr, number);
-  };
-  return isIn(peer.cidr) && !peer.except.some(isIn);
+  return isInRanges([peer.cidr], address) && !isInRanges(peer.except, address);
 }
 
 function isPort(port: FilterPort, packet: FilteredPacket): boolean {
