@@ -43,7 +43,7 @@ function reasonForProcess(process: ProcessRecord, { skewMs = 0 }: MachineRecord,
   if (state !== 'running') return reason(state === 'frozen' ? 'frozen' : 'exited');
   if (program === 'kube-apiserver' && !ready) return reason('no-store');
   if (program === 'kube-apiserver' && skewMs > dayMs) return reason('clock-ahead', { days: Math.round(skewMs / dayMs) });
-  if (raft !== null && [...all.values()].some((other) => other.program === 'etcd' && other !== process)) {
+  if (raft !== null && [...all.values()].some((other) => other.name === 'etcd' && other !== process)) {
     if (raft.role === 'leader') return reason('elected');
     return raft.leader === '' ? reason('leaderless') : reason('follows', { node: raft.leader });
   }

@@ -46,7 +46,7 @@ export class CommandTeller extends Teller {
     return this.onlyReads ? text('title.read') : (this.sequel?.title ?? text('title.command'));
   }
   protected get beats(): readonly string[] {
-    if (this.onlyReads || this.refusal !== 0 || this.has('no-request')) return ['ask', 'check', 'answer'];
+    if (this.onlyReads || this.refusal !== 0) return ['ask', 'check', 'answer'];
     return ['ask', 'check', 'record', ...(this.sequel?.beats ?? [])];
   }
   protected override get line(): string {
@@ -159,7 +159,6 @@ export class CommandTeller extends Teller {
 
   /** The line has ended, and the API server was never asked for a change. */
   private endWithoutRequest(event: TraceEvent): void {
-    this.once('no-request');
     if (this.hasKubectlFailed) {
       this.tell(event, 'ask', 'ask.failed', {}, [this.laptop]);
       this.fail('not-sent');

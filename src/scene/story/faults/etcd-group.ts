@@ -24,8 +24,8 @@ const isOnSide = (side: readonly string[], otherSide: readonly string[], machine
   side.includes(machine) || (side.includes('*') && !otherSide.includes(machine));
 
 function separates({ kind, from, to }: FaultRule, a: string, b: string): boolean {
-  const leads = (one: string, other: string) => isOnSide(from, to, one) && isOnSide(to, from, other);
-  return kind === 'cut' && (leads(a, b) || leads(b, a));
+  const crosses = (one: string, other: string) => isOnSide(from, to, one) && isOnSide(to, from, other);
+  return kind === 'cut' && (crosses(a, b) || crosses(b, a));
 }
 
 /** `records` as they were before the loss. */
