@@ -190,23 +190,27 @@ export function portForward(runtime: Runtime, sandboxId: string, port: number): 
         return;
       }
       const open = connection;
-      yield* host.tasks.race(
-        (function* (): Task<void> {
-          for (;;) {
-            const message = yield* open.receive();
-            if (message === undefined) return;
-            stream.send(message);
-          }
-        })(),
-        (function* (): Task<void> {
-          for (;;) {
-            const message = yield* stream.receive();
-            if (message === undefined) return;
-            open.send(message);
-          }
-        })(),
-      );
-      open.close();
+      try {
+        yield* host.tasks.race(
+          (function* (): Task<void> {
+            for (;;) {
+              const message = yield* open.receive();
+              if (message === undefined) return;
+              stream.send(message);
+            }
+          })(),
+          (function* (): Task<void> {
+            for (;;) {
+              const message = yield* stream.receive();
+              if (message === undefined) return;
+              open.send(message);
+            }
+          })(),
+        );
+      } finally {
+        // A client that hangs up cancels this task.
+        open.close();
+      }
       stream.close();
     },
   };

@@ -271,11 +271,10 @@ export class PodSubresources {
     return {
       response: { status: response.status, headers, ...(response.body === undefined ? {} : { body: response.body }) },
       *run(stream) {
-        const back = host.tasks.spawn('proxy upstream', copy(stream, upstream));
         try {
-          yield* copy(upstream, stream);
+          // Either side may end the stream.
+          yield* host.tasks.race(copy(upstream, stream), copy(stream, upstream));
         } finally {
-          back.cancel();
           upstream.close();
         }
       },
