@@ -58,6 +58,8 @@ function userOf({ config, imageUser, imageGroups = [] }: ContainerRecord): { rea
   const uid = config.runAsUser ?? imageUser ?? 0;
   const gid = config.runAsGroup ?? imageGroups[0] ?? 0;
   const groups = [...(config.supplementalGroups ?? []), ...(config.hasStrictGroups === true ? [] : imageGroups.slice(1))];
+  // setgroups(2) sorts them.
+  groups.sort((one, other) => one - other);
   const limits = omitEmpty({ noNewPrivileges: config.noNewPrivs, hasSeccomp: config.hasSeccomp });
   const isPlain = uid === 0 && gid === 0 && groups.length === 0 && Object.keys(limits).length === 0;
   return isPlain ? {} : { user: { uid, gid, groups, ...limits } };

@@ -42,6 +42,24 @@ function servingIdentity({ host, config }: Kubelet): KeyPair {
 
 const text = (status: number, body: string): HttpResponse => ({ status, headers: { 'content-type': 'text/plain' }, body });
 
+const podList = (items: readonly object[]): HttpResponse => ({
+  status: 200,
+  headers: {},
+  body: { kind: 'PodList', apiVersion: 'v1', metadata: {}, items },
+});
+
+/** The pods as the runtime sees them: only their names and the containers that run. */
+function runningPods({ workers, runtime }: Kubelet): readonly object[] {
+  return [...workers.values()].flatMap(({ pod, uid }) => {
+    const seen = runtime.pod(uid);
+    if (readySandbox(seen) === undefined) return [];
+    const containers = seen.containers
+      .filter(({ state }) => state === 'CONTAINER_RUNNING')
+      .map(({ metadata, image }) => ({ name: metadata.name, image, resources: {} }));
+    return [{ metadata: { name: pod.metadata.name, namespace: pod.metadata.namespace, uid }, spec: { containers }, status: {} }];
+  });
+}
+
 function* answer(kubelet: Kubelet, request: HttpRequest, peer: Peer): Task<HttpResponse | StreamReply> {
   if (request.path === '/healthz') return text(200, 'ok');
   const refused = yield* authorize(kubelet, request, peer);
@@ -49,19 +67,9 @@ function* answer(kubelet: Kubelet, request: HttpRequest, peer: Peer): Task<HttpR
   const [, root = '', ...parts] = request.path.split('/');
   switch (root) {
     case 'pods':
-      return {
-        status: 200,
-        headers: {},
-        body: {
-          kind: 'PodList',
-          apiVersion: 'v1',
-          metadata: {},
-          items: [...kubelet.workers.values()].map((worker) => ({
-            ...worker.pod,
-            ...(worker.status === undefined ? {} : { status: worker.status }),
-          })),
-        },
-      };
+      return podList([...kubelet.workers.values()].map(({ pod, status }) => (status === undefined ? pod : { ...pod, status })));
+    case 'runningpods':
+      return podList(runningPods(kubelet));
     case 'containerLogs':
       return logs(kubelet, parts, new Map(request.query));
     case 'logs':

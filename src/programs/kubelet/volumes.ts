@@ -212,7 +212,8 @@ export class PodVolumes {
   #makeEmptyFolder(pod: Pod, path: string, { medium, sizeLimit }: NonNullable<Volume['emptyDir']>): string {
     const gid = pod.spec.securityContext?.fsGroup;
     this.#host.disk.setAttributes(path, {
-      mode: gid === undefined ? 0o777 : 0o2777,
+      // The root of a tmpfs is sticky.
+      mode: (medium === 'Memory' ? 0o1777 : 0o777) | (gid === undefined ? 0 : 0o2000),
       ...definedFields({ gid }),
       ...(medium === 'Memory' ? { medium: 'tmpfs' as const, sizeBytes: this.#memoryFor(pod, sizeLimit) } : {}),
     });
