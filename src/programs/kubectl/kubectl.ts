@@ -200,11 +200,11 @@ export class Kubectl {
   private logRequest(method: string, path: string, status: number | undefined, startedMs: number): void {
     if (this.flags.int('v') < 6) return;
     const tookMs = Math.round(this.host.clock.nowMs() - startedMs);
-    this.klog(
-      'I',
-      `round_trippers.go:632] "Response" verb="${method}" url="${this.target.server}${path}" ` +
-        `status="${status === undefined ? '' : statusText(status)}" milliseconds=${tookMs}`,
-    );
+    const request = `verb="${method}" url="${this.target.server}${path}"`;
+    const outcome = `status="${status === undefined ? '' : statusText(status)}" milliseconds=${tookMs}`;
+    if (this.flags.int('v') === 6) return this.klog('I', `round_trippers.go:632] "Response" ${request} ${outcome}`);
+    this.klog('I', `round_trippers.go:527] "Request" ${request}`);
+    this.klog('I', `round_trippers.go:632] "Response" ${outcome}`);
   }
 
   private readWarnings(headers: Readonly<Record<string, string>>): void {

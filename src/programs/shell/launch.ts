@@ -27,6 +27,12 @@ export function* runProgram(
   if (slash >= 0) {
     const path = absolutePath(shell.host, word, shell.cwd);
     const script = isFile(disk, path) ? readFileText(disk, path) : undefined;
+    if (script?.startsWith('\x7fELF') === true) {
+      // Machine code does not run here. Go writes the main package into a binary, so the simulated kubectl can play a copied one.
+      if (/path\tk8s\.io\/\w+\/cmd\/kubectl\n/.test(script)) return yield* runProcess(shell, { program: 'kubectl', args, env }, streams);
+      streams.err(`${shell.name}: ${word}: cannot execute binary file: Exec format error\n`);
+      return 126;
+    }
     if (script !== undefined) {
       const inner = shell.subshell();
       inner.args = args;

@@ -27,7 +27,7 @@ export function* runSimple(shell: Shell, command: Extract<Command, { type: 'simp
     if (value.some((part) => part.type === 'command')) substituted = shell.lastCode;
   }
   if (name === undefined) return substituted;
-  if (shell.options.has('x')) streams.err(`+ ${words.join(' ')}\n`);
+  if (shell.options.has('x')) outer.err(`+ ${words.join(' ')}\n`);
   const body = shell.functions.get(name);
   const builtin = builtins.get(name);
   const call = body === undefined ? builtin?.(shell, args, streams) : callFunction(shell, body, args, streams);

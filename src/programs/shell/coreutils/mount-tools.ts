@@ -66,12 +66,13 @@ const chroot = applet('chroot', function* (host, [folder = '', ...words]) {
   }
 });
 
-/** Always enters all namespaces of the node's PID 1. */
+/** Always enters all namespaces of the node. The target is PID 1 or the process of a unit, such as the kubelet. */
 const nsenter = applet('nsenter', function* (host, args) {
   const os = osOf(host);
   const at = args.findIndex((arg) => !/^(-|\d+$)/.test(arg));
   if (os === undefined) return fail(host, 'nsenter: setns(): Operation not permitted');
-  if (at < 0 || !/(^|\D)1(\D|$)/.test(args.slice(0, at).join(' '))) return fail(host, 'usage: nsenter -t 1 -a -- COMMAND');
+  const target = Number(/\d+/.exec(args.slice(0, at).join(' '))?.[0]);
+  if (at < 0 || (target !== 1 && !os.units().some(({ pid }) => pid === target))) return fail(host, 'usage: nsenter -t 1 -a -- COMMAND');
   return yield* runAttached(host, args.slice(at), (options) => os.spawn({ ...options, privileged: true }));
 });
 

@@ -184,7 +184,8 @@ export const systemTools: readonly Program[] = [
   simple('sysctl', (host, args) => {
     let code = 0;
     for (const operand of getopt(args, '').operands) {
-      const [name = '', wanted] = operand.split('=');
+      const [key = '', wanted] = operand.split('=');
+      const name = key.replaceAll('/', '.');
       const path = `/proc/sys/${name.replaceAll('.', '/')}`;
       if (wanted !== undefined && osOf(host) === undefined) {
         host.output.error(`sysctl: error setting key '${name}': Read-only file system\n`);
