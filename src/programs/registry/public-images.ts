@@ -5,7 +5,8 @@ import { findExistence } from '../images/known/known-images.ts';
 /** Cloud registries always need a password. Elsewhere the repository's name marks it as private. */
 export function needsPassword(site: string, repository: string): boolean {
   return (
-    /\.dkr\.ecr\.[\w-]+\.amazonaws\.com$|\.azurecr\.io$|^registry\.redhat\.io$/.test(site) || /(^|[/_.-])private([/_.-]|$)/.test(repository)
+    /\.dkr\.ecr\.[\w-]+\.amazonaws\.com$|\.azurecr\.io$|^registry\.redhat\.io$/.test(site) ||
+    /(^|[/_.-])(private|authenticated)([/_.-]|$)/.test(repository)
   );
 }
 

@@ -8,7 +8,8 @@ import type { HttpRequest, HttpResponse } from '../../../wire/http.ts';
 import type { Peer } from '../../../wire/http-server.ts';
 import { resolve } from '../../../wire/dns-resolver.ts';
 import { type Flags, parseGoDuration } from './flags.ts';
-import { ask, get, isRefusal, openDatagrams, servePorts, parseQuery, query, reply } from './serve.ts';
+import { ask, get, isRefusal, openDatagrams, servePorts, parseQuery, query, redirect, reply } from './serve.ts';
+import { now } from './servers.ts';
 
 export function* serveNetexec(host: Host, flags: Flags): Task<number> {
   const terminate = host.signals.catchTerminate();
@@ -25,6 +26,7 @@ export function* serveNetexec(host: Host, flags: Flags): Task<number> {
       [{ port, ...(certificate === '' ? {} : { tls: { certificate, key: flags.text('tls-private-key-file', '') } }) }],
       (request, peer) => {
         const [path = '', search = ''] = override.split('?');
+        if ((path || request.path) === '/readyz') return now(terminate.isSet ? reply(503, 'shutting down') : reply(200, 'ok'));
         return answer(host, override === '' ? request : { ...request, path, query: parseQuery(search) }, peer, (code) => ending.put(code));
       },
       // Keep serving during the shutdown delay.
@@ -78,7 +80,7 @@ function* answer(host: Host, request: HttpRequest, peer: Peer, end: (code: numbe
     case '/echo':
       return echo(request);
     case '/redirect':
-      return reply(Number(query(request, 'code')) || 302, '', { location: query(request, 'location') });
+      return redirect(Number(query(request, 'code')) || 302, query(request, 'location'));
     case '/dial':
       return yield* dial(host, request);
     case '/shell':

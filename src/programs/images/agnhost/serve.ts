@@ -6,6 +6,7 @@ import { NetworkError } from '../../../kernel/network/network-error.ts';
 import type { HttpRequest, HttpResponse } from '../../../wire/http.ts';
 import { HttpClient } from '../../../wire/http-client.ts';
 import { type Peer, serveHttp } from '../../../wire/http-server.ts';
+import { formatReason } from '../../../wire/http-text.ts';
 import { loadKeyPair } from '../../../wire/tls-handshake.ts';
 import { queryDecode } from '../../../wire/url-text.ts';
 
@@ -19,6 +20,12 @@ export type Answerer = (request: HttpRequest, peer: Peer) => Task<HttpResponse>;
 
 export function reply(status: number, body: string, headers: Readonly<Record<string, string>> = {}): HttpResponse {
   return { status, headers: { 'content-type': 'text/plain; charset=utf-8', ...headers }, body };
+}
+
+/** As Go's http.Redirect answers a GET. */
+export function redirect(status: number, location: string): HttpResponse {
+  const body = `<a href="${location.replaceAll('&', '&amp;')}">${formatReason(status)}</a>.\n\n`;
+  return reply(status, body, { location, 'content-type': 'text/html; charset=utf-8' });
 }
 
 export function query(request: HttpRequest, name: string): string {

@@ -4,9 +4,9 @@ import type { Task } from '../../../kernel/task.ts';
 import { answerFile } from '../../../wire/file-server.ts';
 import type { HttpRequest, HttpResponse } from '../../../wire/http.ts';
 import type { Flags } from './flags.ts';
-import { openDatagrams, openGreeting, servePorts, query, reply, serveOn, until } from './serve.ts';
+import { openDatagrams, openGreeting, servePorts, query, redirect, reply, serveOn, until } from './serve.ts';
 
-function* now(response: HttpResponse): Task<HttpResponse> {
+export function* now(response: HttpResponse): Task<HttpResponse> {
   return response;
 }
 
@@ -60,7 +60,7 @@ export function serveLiveness(host: Host): Task<number> {
     const seconds = (host.clock.nowMs() - startedMs) / 1000;
     if (request.path === '/healthz') return now(seconds > 10 ? reply(500, `error: ${seconds}`) : reply(200, 'ok'));
     if (request.path === '/started') return now(reply(200, `${seconds}s`));
-    if (request.path === '/redirect') return now(reply(302, '', { location: query(request, 'loc') }));
+    if (request.path === '/redirect') return now(redirect(302, query(request, 'loc')));
     return now(reply(404, '404 page not found\n'));
   });
 }

@@ -30,6 +30,8 @@ describe('images', () => {
   it.each([
     'ghcr.io/acme/api:1',
     'acme/shop',
+    'registry.k8s.io/sig-storage/hostpathplugin:v1.17.0',
+    'registry.k8s.io/e2e-test-images/volume/nfs:1.6.0',
     'cassandra:4.1',
     'registry.k8s.io/sig-storage/csi-provisioner:v5.0.1',
     'quay.io/argoproj/argocd:v2.12.0',
@@ -50,6 +52,7 @@ describe('images', () => {
     ['grafana/grafanna', 'no such repository'],
     ['registry.k8s.io/no-such:1', 'no such repository'],
     ['registry.k8s.io/ingress-nginx/controler:v1.11.2', 'no such repository'],
+    ['non-existing-repo/non-existing-image:example', 'no such repository'],
     ['openjdk', 'no such tag'],
   ])('%s: %s', (image, why) => expect(exists(image)).toBe(why));
 

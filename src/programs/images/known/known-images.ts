@@ -39,6 +39,12 @@ const kubernetesFolders = new Set(
   prometheus-adapter provider-aws provider-os sig-storage security-profiles-operator kustomize kwok networking`.split(/\s+/),
 );
 
+/** Images of Kubernetes' own tests that have no program in `catalog.ts`. */
+const otherTestImages = new Set(
+  `apparmor-loader node-perf/npb-ep node-perf/npb-is node-perf/pytorch-wide-deep regression-issue-74839 resource-consumer
+  sample-device-plugin volume/iscsi volume/nfs`.split(/\s+/),
+);
+
 export type Existence = { readonly known: KnownImage } | 'unknown' | 'no such tag' | 'no such repository';
 
 /** `repository` with its registry, e.g. `docker.io/library/nginx`; `tag` undefined when a digest was asked for. */
@@ -47,6 +53,9 @@ export function findExistence(repository: string, tag: string | undefined): Exis
   if (known !== undefined) return tag === undefined || hasTag(known.tags, tag) ? { known } : 'no such tag';
   const [host = '', first = '', ...rest] = repository.split('/');
   if (host === 'docker.io' && first === 'library') return otherOfficialNames.has(rest.join('/')) ? 'unknown' : 'no such repository';
+  if (host === 'registry.k8s.io' && first === 'e2e-test-images' && otherTestImages.has(rest.join('/'))) return 'unknown';
+  // Tutorials and tests choose such a name when they want a pull to fail.
+  if (/non-?exist|not-?exist/.test(repository)) return 'no such repository';
   if (host === 'registry.k8s.io')
     return rest.length > 0 && kubernetesFolders.has(first) && !isMistyped(repository) ? 'unknown' : 'no such repository';
   return isMistyped(repository) ? 'no such repository' : 'unknown';
