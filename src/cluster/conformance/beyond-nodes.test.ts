@@ -27,11 +27,11 @@ it("/proc/self/status shows the container's seccomp profile, or else the pod's",
 });
 
 it.each([
-  ['Merge', '1000 60000 50000'],
+  ['Merge', '1000 50000 60000'],
   ['Strict', '1000 60000'],
 ])("the groups of the image's user: %s", (supplementalGroupsPolicy, groups) => {
   const { run } = start({}, { securityContext: { runAsUser: 1000, supplementalGroups: [60_000], supplementalGroupsPolicy } });
-  expect(run('whoami; id -G').split(/\s/).sort()).toEqual(`user-defined-in-image ${groups} `.split(' ').sort());
+  expect(run('whoami; id -G')).toBe(`user-defined-in-image\n${groups}\n`);
 });
 
 it('only a privileged container adds devices, mounts and enters its node', () => {
@@ -57,12 +57,14 @@ it('mounts propagate as each volume mount says', () => {
   const look = 'echo $(cat /shared/{both,down,none,node}/file 2>/dev/null)';
   expect(Object.values(places).map((run) => run(look).trim())).toEqual(['both node', 'both down node', 'none', 'both node']);
   expect(mounting('None')(look)).toBe('both node\n');
+  expect(node('nsenter -t $(pidof kubelet) -m cat /shared/both/file')).toBe('both\n');
   expect(node(`umount /shared/node; ${look}`)).toBe('both\n');
 });
 
 it('a subPath has the mode of its volume, and stats/summary has rssBytes', () => {
-  const { run } = start({ volumeMounts: [{ name: 'v', mountPath: '/v', subPath: 'a' }] }, { volumes: [{ name: 'v', emptyDir: {} }] });
-  expect(run('/agnhost mounttest --file_perm=/v')).toContain('rwxrwxrwx');
+  const spec = { securityContext: { fsGroup: 123 }, volumes: [{ name: 'v', emptyDir: { medium: 'Memory' } }] };
+  const { run } = start({ volumeMounts: [{ name: 'v', mountPath: '/v', subPath: 'a' }] }, spec);
+  expect(run('/agnhost mounttest --file_mode=/v')).toContain(': dgtrwxrwxrwx');
   expect(laptop.sh('kubectl get --raw /api/v1/nodes/w1-k8s/proxy/stats/summary')).toMatch(/"rssBytes": ?[1-9]/);
 });
 
@@ -161,9 +163,21 @@ it("kubectl in a pod uses the pod's account and namespace, unless a flag or a ku
   expect(run('kubectl get pods')).toContain('User "system:serviceaccount:default:viewer" cannot list');
   laptop.sh('kubectl create clusterrolebinding pods-view --clusterrole=view --serviceaccount=default:viewer');
   expect(run('kubectl get pods -v=6')).toMatch(new RegExp(`in-cluster namespace\n.*in-cluster configuration[^]*${name} +1/1`));
-  expect(run('kubectl get pods --token=invalid -v=7')).toMatch(/in-cluster configuration[^]*401 Unauthorized/);
+  expect(run('kubectl get pods --token=invalid -v=7')).toMatch(/in-cluster configuration[^]*"Response" status="401 Unauthorized"/);
   expect(run('kubectl get pods --server=invalid -v=6')).toMatch(/url="http:\/\/invalid\/api[^]*Unable to connect to the server/);
   expect(run('kubectl get pods -n other -v=6')).not.toContain('in-cluster namespace');
   expect(run('kubectl get --raw /api -s https://kubernetes --insecure-skip-tls-verify')).toContain('system:anonymous');
   expect(run('touch /tmp/empty; KUBECONFIG=/tmp/empty POD_NAMESPACE=kube-system kubectl get pods')).toContain('coredns');
+});
+
+it('of copied binaries only kubectl runs', () => {
+  const { run } = start();
+  const runBinary = (main: string): string => run(`printf '\\177ELF path\\t${main}\\n' > /tmp/copied; /tmp/copied version --client`);
+  expect(runBinary('k8s.io/kubernetes/cmd/kubectl')).toContain('Client Version');
+  expect(runBinary('example.com/tool')).toContain('Exec format error');
+});
+
+it("sysctl takes slashes, and a shell's trace ignores the command's redirections", () => {
+  const { run } = start({}, { securityContext: { sysctls: [{ name: 'kernel/shm_rmid_forced', value: '1' }] } });
+  expect(run('set -x; sysctl kernel/shm_rmid_forced 2>/dev/null')).toBe('+ sysctl kernel/shm_rmid_forced\nkernel.shm_rmid_forced = 1\n');
 });

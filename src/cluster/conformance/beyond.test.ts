@@ -46,6 +46,14 @@ describe('kubectl', () => {
       'Accepted client connection\nReceived expected client data\nShutting down connection\nDone\n',
     );
   });
+
+  it('port-forward: the server learns that a client left without a word', () => {
+    const env = Object.entries({ BIND_PORT: '80', EXPECTED_CLIENT_DATA: 'abc' }).map(([name, value]) => ({ name, value }));
+    bench.create(podOf('silent', { tester: { args: ['port-forward-tester'], env } }));
+    bench.ready('silent');
+    const line = 'kubectl port-forward silent 5556:80 >/dev/null & sleep 2; nc -z localhost 5556; sleep 2; kubectl logs silent; kill %1';
+    expect(run(line)).toContain('Expected to read 3 bytes from client, but got 0 instead');
+  });
 });
 
 describe('Services', () => {
@@ -85,6 +93,7 @@ describe('Services', () => {
     expect(bench.kubectl('delete pod slow --wait=false').code).toBe(0);
     bench.sleep(10_000);
     expect(ask('http://slow/hostname')).toBe('slow 200');
+    expect(ask('http://slow/readyz')).toBe('shutting down 503');
     expect(health(node)).toMatch(/ 503$/);
   });
 });
@@ -104,6 +113,15 @@ describe('nodes', () => {
     expect(bench.get(`pod ${name}`)['status']).toMatchObject({ reason, message: expect.stringContaining(message) as string });
   });
 
+  it('list the pods that run, as the runtime sees them', () => {
+    bench.create(podOf('listed', { main: { args: ['pause'] } }, { nodeName: 'w1-k8s' }));
+    bench.ready('listed');
+    const listed = (): string => JSON.stringify(bench.ok('GET', '/api/v1/nodes/w1-k8s:10250/proxy/runningpods/'));
+    expect(listed()).toMatch(/"name":"listed","namespace":"default",[^}]*},"spec":{"containers":\[{"name":"main"/);
+    bench.kubectl('delete pod listed');
+    expect(listed()).not.toContain('"listed"');
+  });
+
   it('follow redirects of a probe that stay on its host, and warn of others', () => {
     const probe = (to: string): Json => ({
       args: ['liveness'],
@@ -116,7 +134,7 @@ describe('nodes', () => {
     bench.until(() => bench.value('pod near', '.status.containerStatuses[0].restartCount'), /^[1-9]/, 60_000);
     expect(bench.value('pod away', '.status.containerStatuses[0].restartCount')).toBe('0');
     expect(bench.kubectl('get events --field-selector involvedObject.name=away').text).toMatch(
-      /ProbeWarning .*Liveness probe warning: Probe terminated redirects/,
+      /ProbeWarning .*Liveness probe warning: Probe terminated redirects, Response body: <a href="http:..0.0.0.0.">Found<.a>\./,
     );
   });
 });
