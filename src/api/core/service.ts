@@ -71,6 +71,8 @@ function dropTypeDependentFields(service: Service, old: Service): Service {
   }
   if (usesNodePorts(before) && !usesNodePorts(spec) && before.externalTrafficPolicy === spec.externalTrafficPolicy)
     without('externalTrafficPolicy');
+  if (before.type === 'LoadBalancer' && spec.type !== 'LoadBalancer')
+    return { ...service, spec, status: { ...service.status, loadBalancer: {} } };
   return spec === service.spec ? service : { ...service, spec };
 }
 
