@@ -1,5 +1,5 @@
 // Shared by ingress and gateway controllers: forwards HTTP requests straight to the ready pods of a Service, in turn.
-import type { Secret, Service } from '../api/generated/core-v1.ts';
+import type { Secret, Service, ServicePort } from '../api/generated/core-v1.ts';
 import type { EndpointSlice } from '../api/generated/discovery-v1.ts';
 import type { ServiceBackendPort } from '../api/generated/networking-v1.ts';
 import { decodeBase64 } from '../api/meta/base64.ts';
@@ -23,16 +23,12 @@ interface ProxyOptions {
   onError(message: string): void;
 }
 
-export class ServiceProxy {
+/** Watches the Services and their ready pods. */
+export class ServiceEndpoints {
   readonly services: RunningInformer<Service>;
   readonly slices: RunningInformer<EndpointSlice>;
-  readonly #host: Host;
-  readonly #errorPage: ProxyOptions['errorPage'];
-  readonly #turns = new Map<string, number>();
 
-  constructor(host: Host, client: ApiClient, { errorPage, onError }: ProxyOptions) {
-    this.#host = host;
-    this.#errorPage = errorPage;
+  constructor(host: Host, client: ApiClient, onError: ProxyOptions['onError']) {
     this.services = startInformer<Service>(host, client, refs.services, { onError });
     this.slices = startInformer<EndpointSlice>(host, client, refs.endpointSlices, {
       onError,
@@ -40,9 +36,37 @@ export class ServiceProxy {
     });
   }
 
+  /** `service` is `namespace/name`. */
+  findPort(service: string, { name, number }: ServiceBackendPort): ServicePort | undefined {
+    return this.services.get(service)?.spec.ports?.find((each) => (name === undefined ? each.port === number : each.name === name));
+  }
+
+  /** The `ip:port` of the ready pods. */
+  endpointsOf(service: string, port: ServiceBackendPort): readonly string[] {
+    const wanted = this.findPort(service, port);
+    if (wanted === undefined) return [];
+    return this.slices.byIndex('service', service).flatMap((slice) => {
+      const target = slice.ports?.find((each) => (each.name ?? '') === (wanted.name ?? ''))?.port;
+      const ready = (slice.endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false);
+      return target === undefined ? [] : ready.flatMap(({ addresses }) => addresses.map((address) => `${address}:${target}`));
+    });
+  }
+}
+
+export class ServiceProxy extends ServiceEndpoints {
+  readonly #host: Host;
+  readonly #errorPage: ProxyOptions['errorPage'];
+  readonly #turns = new Map<string, number>();
+
+  constructor(host: Host, client: ApiClient, { errorPage, onError }: ProxyOptions) {
+    super(host, client, onError);
+    this.#host = host;
+    this.#errorPage = errorPage;
+  }
+
   /** `service` is `namespace/name`. `remote` (the client) and the returned endpoint are `ip:port`; the latter is `-` if there is none. */
   *forward(service: string, port: ServiceBackendPort, request: HttpRequest, remote: string): Task<[endpoint: string, HttpResponse]> {
-    const endpoints = this.#endpointsOf(service, port);
+    const endpoints = this.endpointsOf(service, port);
     const turn = this.#turns.get(service) ?? 0;
     const endpoint = endpoints[turn % endpoints.length];
     if (endpoint === undefined) return ['-', this.#errorPage(503)];
@@ -58,16 +82,6 @@ export class ServiceProxy {
     } finally {
       client.close();
     }
-  }
-
-  #endpointsOf(service: string, { name, number }: ServiceBackendPort): readonly string[] {
-    const wanted = this.services.get(service)?.spec.ports?.find((each) => (name === undefined ? each.port === number : each.name === name));
-    if (wanted === undefined) return [];
-    return this.slices.byIndex('service', service).flatMap((slice) => {
-      const target = slice.ports?.find((each) => (each.name ?? '') === (wanted.name ?? ''))?.port;
-      const ready = (slice.endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false);
-      return target === undefined ? [] : ready.flatMap(({ addresses }) => addresses.map((address) => `${address}:${target}`));
-    });
   }
 }
 

@@ -4,6 +4,7 @@ import type { Host } from '../kernel/host.ts';
 import { PlainError } from '../kernel/plain-error.ts';
 import type { Task } from '../kernel/task.ts';
 import { HttpClient } from './http-client.ts';
+import type { KeyPair } from './tls.ts';
 
 export const cloudApiAddress = '172.16.0.2';
 export const cloudApiPort = 8080;
@@ -57,6 +58,21 @@ export const cloudRequests = {
     instances: v.array(name),
   }),
   DeleteLoadBalancer: v.object({ name }),
+  /** Reserves the address. The load balancer has no rules until it is updated. */
+  CreateHttpBalancer: v.object({ name }),
+  UpdateHttpBalancer: v.object({
+    name,
+    /** A host may be `*` or begin with `*.`, and a path may end with `/*`. Every other character is literal. */
+    rules: v.array(v.object({ host: v.string(), path: v.string(), backend: name })),
+    defaultBackend: v.string(),
+    /** `endpoints` are the `ip:port` of pods. */
+    backends: v.array(v.object({ name, endpoints: v.array(v.string()), healthPath: v.string() })),
+    allowsHttp: v.boolean(),
+    certificates: v.array(v.custom<KeyPair>((pair) => typeof (pair as Partial<KeyPair> | null)?.certificate === 'object')),
+  }),
+  DeleteHttpBalancer: v.object({ name }),
+  /** The load balancers report the health checks that pass, each as `ip:port/path`. */
+  ReportHealth: v.object({ healthy: v.array(v.string()) }),
   CreateDisk: v.object({ name, zone: name, sizeGiB: count }),
   DeleteDisk: v.object({ name }),
   AttachDisk: v.object({ name, instance: name }),
@@ -72,12 +88,21 @@ export interface CloudLoadBalancer extends CloudRequest<'EnsureLoadBalancer'> {
   readonly hostname: string | undefined;
 }
 
+/** An HTTP proxy that sends requests straight to pods. */
+export interface HttpBalancer {
+  readonly address: string;
+  readonly config: CloudRequest<'UpdateHttpBalancer'>;
+}
+
 /** Everything in the account. */
 export interface CloudState {
   readonly provider: string;
   readonly group: NodeGroup;
   readonly instances: readonly Instance[];
   readonly loadBalancers: readonly CloudLoadBalancer[];
+  readonly httpBalancers: readonly HttpBalancer[];
+  /** See ReportHealth. */
+  readonly healthy: readonly string[];
   readonly disks: readonly CloudDisk[];
   /** Optional add-ons that the user has installed. */
   readonly addons: readonly string[];

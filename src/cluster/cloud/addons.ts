@@ -1,6 +1,6 @@
 // The system pods and storage classes of a new EKS, AKS or GKE cluster. Names and container counts follow public listings of v1.35 and
-// v1.36. The pod network, DNS, kube-proxy, metrics-server and the disk controller work. Every other container is a stand-in and says so in
-// its log.
+// v1.36. The pod network, DNS, kube-proxy, metrics-server, the disk controller and GKE's default backend work. Every other container is a
+// stand-in and says so in its log.
 import type { Deployment } from '../../api/generated/apps-v1.ts';
 import { ebsAddon } from '../../programs/cloud/cloud-api.ts';
 import type { Provider } from '../../programs/cloud/providers.ts';
@@ -76,7 +76,12 @@ const gkeObjects = (make: Addons): readonly AddonObject[] => [
   ...make.deployment('konnectivity-agent', 'konnectivity-agent metrics-collector', { replicas: 3 }),
   ...make.deployment('konnectivity-agent-autoscaler', 'autoscaler'),
   ...make.deployment('kube-dns-autoscaler', 'autoscaler'),
-  ...make.deployment('l7-default-backend', 'default-http-backend'),
+  ...make.deployment('l7-default-backend', 'default-http-backend', {
+    main: { command: ['404-server'], ports: [{ containerPort: 8080 }], readinessProbe: { httpGet: { path: '/healthz', port: 8080 } } },
+  }),
+  item('', 'v1', 'services', 'Service', system, 'default-http-backend', {
+    spec: { type: 'NodePort', selector: { 'k8s-app': 'l7-default-backend' }, ports: [{ name: 'http', port: 80, targetPort: 8080 }] },
+  }),
   ...['gke-managed-cim', 'gmp-system'].map((name) => item('', 'v1', 'namespaces', 'Namespace', '', name, {})),
   make.workload('StatefulSet', 'kube-state-metrics', 'kube-state-metrics ksm-metrics-collector', { namespace: 'gke-managed-cim' }),
   make.workload('DaemonSet', 'collector', 'prometheus config-reloader', { namespace: 'gmp-system' }),

@@ -135,6 +135,40 @@ describe('GKE', () => {
     ]);
   });
 
+  it('gives an Ingress without a class an HTTP load balancer, which asks only pods that pass its health check', () => {
+    const { sh, ask, until } = on('gke');
+    sh('kubectl create ingress site --rule="site.example/app*=app:8080,tls=site" --rule="site.example/sick=sick:80"');
+    sh('kubectl create ingress other --class=nginx --rule="/*=app:8080"');
+    until('kubectl describe ingress site', /Translation failed: invalid ingress spec: could not find service "default\/app"/);
+    sh('openssl req -x509 -keyout k -out c -subj /CN=site.example; kubectl create secret tls site --key=k --cert=c');
+    sh('kubectl create deploy app --image=gcr.io/google-samples/hello-app:1.0; kubectl expose deploy app --port=8080');
+    sh('kubectl run sick --image=nginx --port=80 --expose; kubectl wait --for=condition=Ready pod/sick');
+    sh('kubectl exec sick -- sh -c "cd /usr/share/nginx/html; echo up > sick; rm index.html"');
+    until('kubectl get ingress site -o yaml', /backend-80-\w+":"HEALTHY".*app-8080-\w+":"HEALTHY".*"UNHEALTHY"/);
+    expect(sh('kubectl describe ingress site')).toContain('IP is now 203.0.113.100');
+    expect(sh('kubectl get ingress --no-headers')).toMatch(/^other +nginx +\* +80 .*\nsite +<none> +\S+ +203.0.113.100 /);
+    const get = (path: string): string =>
+      ask(`curl -s -m 2 --cacert c --resolve site.example:443:203.0.113.100 https://site.example${path}`);
+    expect(get('/app/x')).toContain('Hello, world!');
+    expect(get('/apple')).toContain('response 404 (backend NotFound)');
+    expect(get('/sick')).toContain('502 Server Error');
+    expect(ask('curl -s 203.0.113.100/app')).toContain('response 404');
+    sh('kubectl delete ingress --all; kubectl delete deploy/app pod/sick; sleep 3');
+    expect(ask('curl -m 2 203.0.113.100')).toContain('timed out');
+  });
+
+  it('admits only the source ranges of a LoadBalancer Service, and drops its address with the type', () => {
+    const { sh, until } = on('gke');
+    sh('kubectl create deploy lb --image=nginx; kubectl expose deploy lb --port=80 --type=LoadBalancer');
+    const change = (spec: object): string => sh(`kubectl patch svc lb -p '${JSON.stringify({ spec })}'`);
+    change({ loadBalancerSourceRanges: ['192.168.1.0/24'] });
+    until('curl -m 1 203.0.113.10', /Welcome/);
+    change({ loadBalancerSourceRanges: ['9.9.9.0/24'] });
+    until('curl -m 1 203.0.113.10', /timed out/);
+    change({ type: 'ClusterIP', loadBalancerSourceRanges: null });
+    expect(sh('kubectl get svc lb -o jsonpath={.status}; kubectl delete deploy lb >/dev/null')).toBe('{"loadBalancer":{}}');
+  });
+
   it('adds a node for a pending pod and later removes one, with a master down', () => {
     const { sh, until, pass, world } = on('gke');
     world.machine('master-1').powerOff();

@@ -39,6 +39,8 @@ export function createDataCenter(
       group,
       instances: firstInstances(provider, size),
       loadBalancers: [],
+      httpBalancers: [],
+      healthy: [],
       disks: [],
       addons: [],
     },
@@ -77,6 +79,7 @@ export function cloudMachine(setup: Setup, provider: Provider, machine: MachineP
     units = [...controlPlaneUnits(setup, provider, machine), unit('kube-proxy'), unit('cloud-network')];
     units.push(unit('cloud-controller-manager', `--cloud-provider=${provider.id}`), unit('cluster-autoscaler'));
     if (provider.id !== 'eks') units.push(unit('csi-controller', `--driver=${provider.diskDriver}`));
+    if (provider.id === 'gke') units.push(unit('glbc'));
   } else if (machine.role === 'worker') {
     units = units.map((each) => (each.program === 'kubelet' ? cloudKubelet(provider, each) : each));
     files[kubeletConfigPath] = kubeletConfigurationText(provider, provider.maxPods) + printYaml({ kubeReserved: provider.reserved });

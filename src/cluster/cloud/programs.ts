@@ -8,6 +8,8 @@ import { cloudNetwork } from '../../programs/cloud/cloud-network.ts';
 import { providers } from '../../programs/cloud/providers.ts';
 import { clusterAutoscaler } from '../../programs/cluster-autoscaler/main.ts';
 import { csiController } from '../../programs/csi-controller/main.ts';
+import { defaultBackend } from '../../programs/glbc/default-backend.ts';
+import { glbc } from '../../programs/glbc/main.ts';
 import { addonManager } from './addon-manager.ts';
 
 export const cloudPrograms: readonly Program[] = [
@@ -17,6 +19,8 @@ export const cloudPrograms: readonly Program[] = [
   cloudNetwork,
   clusterAutoscaler,
   csiController,
+  defaultBackend,
+  glbc,
   ...cloudClis,
   // All CNI plugins here do the same: they take an address from the node's pod CIDR.
   ...Object.values(providers).map(({ cniPlugin }) => ({ ...cniCalico, name: `cni-${cniPlugin}` })),

@@ -32,6 +32,12 @@ const rules = {
     may(read, 'storage.k8s.io', 'storageclasses'),
     may(`${read} patch`, 'storage.k8s.io', 'volumeattachments volumeattachments/status'),
   ],
+  glbc: [
+    ...everyController,
+    may(read, '', 'services pods secrets'),
+    may(read, 'discovery.k8s.io', 'endpointslices'),
+    may(`${read} patch`, 'networking.k8s.io', 'ingresses ingresses/status'),
+  ],
   'metrics-server': [
     may(read, '', 'pods nodes nodes/metrics'),
     { ...may(read, '', 'configmaps'), resourceNames: ['extension-apiserver-authentication'] },

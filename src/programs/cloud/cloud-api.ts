@@ -25,6 +25,7 @@ export const ebsAddon = 'aws-ebs-csi-driver';
 /** Slow actions wait first and then take effect in one step, so concurrent calls cannot interleave. */
 const durationsMs: Partial<Record<CloudAction, number>> = {
   EnsureLoadBalancer: 8000,
+  CreateHttpBalancer: 25_000,
   CreateDisk: 3000,
   AttachDisk: 4000,
   DetachDisk: 6000,
@@ -173,6 +174,28 @@ class Account {
 
   DeleteLoadBalancer({ name }: Named): void {
     this.save({ loadBalancers: without(this.state.loadBalancers, name) });
+  }
+
+  CreateHttpBalancer({ name }: Named): void {
+    const { httpBalancers } = this.state;
+    if (httpBalancers.some(({ config }) => config.name === name)) return;
+    const pool = Array.from({ length: 50 }, (_, index) => `203.0.113.${100 + index}`);
+    const address = pool.find((free) => httpBalancers.every((each) => each.address !== free));
+    if (address === undefined) throw new CloudError(`the quota of ${pool.length} load balancers is exceeded`);
+    const config = { name, rules: [], defaultBackend: '', backends: [], allowsHttp: false, certificates: [] };
+    this.save({ httpBalancers: [...httpBalancers, { address, config }] });
+  }
+
+  UpdateHttpBalancer(config: CloudRequest<'UpdateHttpBalancer'>): void {
+    this.save({ httpBalancers: this.state.httpBalancers.map((each) => (each.config.name === config.name ? { ...each, config } : each)) });
+  }
+
+  DeleteHttpBalancer({ name }: Named): void {
+    this.save({ httpBalancers: this.state.httpBalancers.filter(({ config }) => config.name !== name) });
+  }
+
+  ReportHealth({ healthy }: CloudRequest<'ReportHealth'>): void {
+    this.save({ healthy });
   }
 
   CreateDisk(disk: CloudRequest<'CreateDisk'>): void {

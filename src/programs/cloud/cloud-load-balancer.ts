@@ -1,4 +1,5 @@
-// cloud-load-balancer: holds the addresses of all load balancers and forwards to the node ports of instances that pass their health check.
+// cloud-load-balancer: holds the addresses of all load balancers and forwards to the node ports or pods that pass their health check.
+import { sameJson } from '../../api/meta/equality.ts';
 import { attempt } from '../../client/cloud-controller.ts';
 import type { Host, NatService, PrivilegedHost, Program } from '../../kernel/host.ts';
 import { NetworkError } from '../../kernel/network/network-error.ts';
@@ -6,6 +7,7 @@ import type { Task, TaskHandle } from '../../kernel/task.ts';
 import { CloudClient, type CloudLoadBalancer, type CloudState } from '../../wire/cloud.ts';
 import { HttpClient } from '../../wire/http-client.ts';
 import type { CloudEvent } from './events.ts';
+import { HttpProxies } from './http-proxies.ts';
 
 const checkIntervalMs = 5000;
 const failuresUntilDown = 2;
@@ -24,21 +26,33 @@ export const cloudLoadBalancer: Program = {
 };
 
 class Balancers {
-  private state: Pick<CloudState, 'instances' | 'loadBalancers'> = { instances: [], loadBalancers: [] };
-  /** By the `ip:port` of the health check. */
+  private state: Pick<CloudState, 'instances' | 'loadBalancers' | 'httpBalancers'> = {
+    instances: [],
+    loadBalancers: [],
+    httpBalancers: [],
+  };
+  /** By the `ip:port/path` of the health check. */
   private readonly checks = new Map<string, TaskHandle>();
   private readonly healthy = new Set<string>();
+  private readonly proxies: HttpProxies;
 
   constructor(private readonly host: PrivilegedHost) {
+    this.proxies = new HttpProxies(host, this.healthy);
     host.trace.expose('targets', () => [...this.checks.keys()].map((address) => ({ address, healthy: this.healthy.has(address) })));
   }
 
   *refresh(cloud: CloudClient): Task<void> {
     const next = yield* cloud.call('Describe', {});
-    for (const { address } of this.state.loadBalancers) this.host.network.withdraw(address);
-    for (const { address } of next.loadBalancers) this.host.network.announce(address);
+    for (const { address } of [...this.state.loadBalancers, ...this.state.httpBalancers]) this.host.network.withdraw(address);
+    for (const { address } of [...next.loadBalancers, ...next.httpBalancers]) this.host.network.announce(address);
     this.state = next;
-    const targets = new Set(next.loadBalancers.flatMap((each) => this.nodesOf(each).map((ip) => `${ip}:${each.healthPort}`)));
+    const targets = new Set([
+      ...next.loadBalancers.flatMap((each) => this.nodesOf(each).map((ip) => checkOf(each, ip))),
+      ...next.httpBalancers
+        .flatMap(({ config }) => config.backends)
+        .flatMap(({ endpoints, healthPath }) => endpoints.map((each) => each + healthPath)),
+    ]);
+    this.proxies.configure(next.httpBalancers);
     for (const [target, check] of this.checks) {
       if (targets.has(target)) continue;
       check.cancel();
@@ -47,6 +61,8 @@ class Balancers {
     }
     for (const target of targets) if (!this.checks.has(target)) this.checks.set(target, this.host.tasks.spawn('check', this.check(target)));
     this.writeRules();
+    const healthy = [...this.healthy];
+    if (!sameJson(healthy, next.healthy)) yield* cloud.call('ReportHealth', { healthy });
   }
 
   private nodesOf({ instances }: CloudLoadBalancer): readonly string[] {
@@ -67,7 +83,7 @@ class Balancers {
 
   private writeRules(): void {
     const rules = this.state.loadBalancers.flatMap((balancer) => {
-      const nodes = this.nodesOf(balancer).filter((ip) => this.healthy.has(`${ip}:${balancer.healthPort}`));
+      const nodes = this.nodesOf(balancer).filter((ip) => this.healthy.has(checkOf(balancer, ip)));
       return balancer.ports.map(({ port, nodePort, transport }): NatService => ({
         name: balancer.name,
         address: `${balancer.address}:${port}`,
@@ -77,14 +93,17 @@ class Balancers {
         masquerade: balancer.hostname !== undefined,
       }));
     });
-    this.host.os.setNat('cloud', 'load balancer', rules);
+    this.host.os.setNat('cloud', 'load balancer', [...rules, ...this.proxies.natRules()]);
   }
 }
 
+const checkOf = ({ healthPort }: CloudLoadBalancer, ip: string): string => `${ip}:${healthPort}/healthz`;
+
 function* isHealthy(host: Host, target: string): Task<boolean> {
-  const client = new HttpClient(host, target, { family: 'probe', timeoutMs: 1000, dialTimeoutMs: 1000 });
+  const slash = target.indexOf('/');
+  const client = new HttpClient(host, target.slice(0, slash), { family: 'probe', timeoutMs: 1000, dialTimeoutMs: 1000 });
   try {
-    return (yield* client.call({ method: 'GET', path: '/healthz' })).status === 200;
+    return (yield* client.call({ method: 'GET', path: target.slice(slash) })).status === 200;
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error;
     return false;

@@ -16,7 +16,7 @@ export function useWish(isPhone: boolean): { readonly wish: Wish; readonly turnT
   const faults = useScene((scene) => scene.faults);
   const sends = useScene((scene) => [...scene.traffic.values()].some((one) => one.ratePerSecond > 0));
   const isBalanced = useScene((scene) =>
-    [...scene.objects.values()].some((one) => one.kind === 'Service' && one.summary.startsWith('LoadBalancer')),
+    [...scene.objects.values()].some((one) => one.kind === 'Ingress' || (one.kind === 'Service' && one.summary.startsWith('LoadBalancer'))),
   );
   const selected = useView((view) => (view.selected === undefined ? '' : parseThing(view.selected).machine));
   const chosenPod = useScene((scene) => scene.pods.get(`pod:${selected}`)?.node ?? '');
