@@ -43,7 +43,7 @@ export interface FileAttributes {
   readonly gid?: number;
   /** Marks a folder, and everything below it, as an in-memory file system. */
   readonly medium?: 'tmpfs';
-  /** Capacity of the tmpfs. */
+  /** Of a folder that is a file system of its own (a tmpfs or an attached disk): its capacity. */
   readonly sizeBytes?: number;
   /** Of a file: the disk space that `fallocate` gave it. Contents themselves count as nothing. */
   readonly allocatedBytes?: number;

@@ -74,6 +74,8 @@ export const cloudRequests = {
   /** The load balancers report the health checks that pass, each as `ip:port/path`. */
   ReportHealth: v.object({ healthy: v.array(v.string()) }),
   CreateDisk: v.object({ name, zone: name, sizeGiB: count }),
+  /** A disk never shrinks. */
+  ResizeDisk: v.object({ name, sizeGiB: count }),
   DeleteDisk: v.object({ name }),
   AttachDisk: v.object({ name, instance: name }),
   DetachDisk: v.object({ name, instance: name }),

@@ -33,7 +33,7 @@ const eksObjects = (make: Addons): readonly AddonObject[] => [
   ...kubeProxy(make.options),
   ...make.dns('coredns', 'coredns'),
   ...make.metricsServer('metrics-server', 'metrics-server', 2),
-  storageClass('gp2', 'kubernetes.io/aws-ebs'),
+  storageClass('gp2', 'kubernetes.io/aws-ebs', { canGrow: false }),
 ];
 
 const ebsObjects = (make: Addons): readonly AddonObject[] => [
@@ -95,9 +95,14 @@ const gkeObjects = (make: Addons): readonly AddonObject[] => [
 const csiDriver = (name: string): AddonObject =>
   item('storage.k8s.io', 'v1', 'csidrivers', 'CSIDriver', '', name, { spec: { attachRequired: true } });
 
-function storageClass(name: string, provisioner: string, { isDefault = false, mode = 'WaitForFirstConsumer' } = {}): AddonObject {
+function storageClass(
+  name: string,
+  provisioner: string,
+  { isDefault = false, mode = 'WaitForFirstConsumer', canGrow = true } = {},
+): AddonObject {
   const meta = isDefault ? { annotations: { 'storageclass.kubernetes.io/is-default-class': 'true' } } : {};
-  return item('storage.k8s.io', 'v1', 'storageclasses', 'StorageClass', '', name, { provisioner, volumeBindingMode: mode }, meta);
+  const fields = { provisioner, volumeBindingMode: mode, ...(canGrow ? { allowVolumeExpansion: true } : {}) };
+  return item('storage.k8s.io', 'v1', 'storageclasses', 'StorageClass', '', name, fields, meta);
 }
 
 /** Builds workloads. `containers` is always a list of names, separated by spaces. */

@@ -117,6 +117,19 @@ describe('AKS', () => {
     for (let request = 0; request < 10; request++) expect(sh('curl -s -m 1 203.0.113.10')).toContain('Welcome');
   });
 
+  it('grows a full disk under its running pod', () => {
+    const { sh, ask, until } = on('aks');
+    expect(ask('kubectl exec deploy/db -- fallocate -l 2G /data/big')).toContain('No space left on device');
+    expect(sh('kubectl exec deploy/db -- df -h /data')).toMatch(/\/dev\/sdb +1.0G .* 100% \/data/);
+    sh(`kubectl patch pvc data -p '{"spec":{"resources":{"requests":{"storage":"3Gi"}}}}'`);
+    until('kubectl describe pvc data', /Capacity: +1Gi[^]*FileSystemResizePending/, 15);
+    expect(sh('kubectl get pv; az disk list')).toMatch(/ 3Gi [^]* 3 /);
+    const done = until('kubectl describe pvc data', /ExternalExpanding[^]*Resizing[^]*ResizeRequired[^]*ResizeSuccessful/);
+    expect(done).toMatch(/Capacity: +3Gi/);
+    expect(done).not.toContain('Conditions');
+    expect(sh('kubectl exec deploy/db -- sh -c "fallocate -l 2G /data/big; df -h /data"')).toMatch(/ 3.0G +2.0G /);
+  });
+
   it('removes the Node of a deleted instance, and replaces the instance', () => {
     const { sh, until } = on('aks');
     sh('az vmss delete-instances --instance-ids 0');

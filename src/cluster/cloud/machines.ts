@@ -97,7 +97,7 @@ export function cloudMachine(setup: Setup, provider: Provider, machine: MachineP
 function controlPlaneUnits({ topology, plan }: Setup, provider: Provider, machine: MachinePlan): readonly SpawnOptions[] {
   return controlPlaneComponents.map((program) => {
     const [, ...args] = componentCommand(program, plan, machine, { initialCluster: etcdMachinesOf(topology), state: 'new' });
-    if (program === 'kube-controller-manager') args.push('--controllers=attachdetach');
+    if (program === 'kube-controller-manager') args.push('--controllers=*,attachdetach,persistentvolume-expander');
     return { program, args, env: program === 'etcd' ? {} : { TERRARIUM_VERSION: provider.version } };
   });
 }

@@ -29,6 +29,7 @@ const rules = {
     ...everyController,
     may(`${read} create patch delete`, '', 'persistentvolumes'),
     may(read, '', 'persistentvolumeclaims'),
+    may('patch', '', 'persistentvolumeclaims/status'),
     may(read, 'storage.k8s.io', 'storageclasses'),
     may(`${read} patch`, 'storage.k8s.io', 'volumeattachments volumeattachments/status'),
   ],

@@ -27,6 +27,7 @@ const durationsMs: Partial<Record<CloudAction, number>> = {
   EnsureLoadBalancer: 8000,
   CreateHttpBalancer: 25_000,
   CreateDisk: 3000,
+  ResizeDisk: 4000,
   AttachDisk: 4000,
   DetachDisk: 6000,
 };
@@ -201,6 +202,11 @@ class Account {
   CreateDisk(disk: CloudRequest<'CreateDisk'>): void {
     if (!this.provider.zones.includes(disk.zone)) throw new CloudError(`zone "${disk.zone}" does not exist`);
     if (!this.state.disks.some(({ name }) => name === disk.name)) this.saveDisk({ ...disk, instance: '' });
+  }
+
+  ResizeDisk({ name, sizeGiB }: CloudRequest<'ResizeDisk'>): void {
+    const disk = find(this.state.disks, 'disk', name);
+    this.saveDisk({ ...disk, sizeGiB: Math.max(sizeGiB, disk.sizeGiB) });
   }
 
   DeleteDisk({ name }: Named): void {

@@ -1,7 +1,6 @@
-// csi-controller: the controller half of a cloud's disk driver (--driver), with external-provisioner and external-attacher in one process.
+// csi-controller: the controller half of a cloud's disk driver (--driver), with its provisioner, attacher and resizer in one process.
 import type { PersistentVolume, PersistentVolumeClaim } from '../../api/generated/core-v1.ts';
 import { classNameOf, selectedNode } from '../../api/core/volume-match.ts';
-import { wholeValue } from '../../api/meta/quantity.ts';
 import type { StorageClass, VolumeAttachment } from '../../api/generated/storage-v1.ts';
 import { provisionedByAnnotation } from '../../api/meta/well-known.ts';
 import { attempt, cloudController, reconcileEach, setFinalizer, type CloudContext } from '../../client/cloud-controller.ts';
@@ -10,6 +9,7 @@ import { keyOf, startInformer, type RunningInformer } from '../../client/informe
 import { mergePatch, refs } from '../../client/resources.ts';
 import type { Task } from '../../kernel/task.ts';
 import { CloudError, diskFolder } from '../../wire/cloud.ts';
+import { requestedGiB, startResizer } from './resizer.ts';
 
 const diskFinalizer = 'external-provisioner.volume.kubernetes.io/finalizer';
 const zoneLabel = 'topology.kubernetes.io/zone';
@@ -18,12 +18,19 @@ export const csiController = cloudController('csi-controller', function* (contex
   const driver = context.flags.get('driver') ?? '';
   const volumes = startInformer<PersistentVolume>(context.host, context.client, refs.volumes);
   yield* volumes.waitForSync();
-  startProvisioner(context, driver, volumes);
+  const claims = startInformer<PersistentVolumeClaim>(context.host, context.client, refs.claims);
+  startProvisioner(context, driver, volumes, claims);
+  startResizer(context, driver, volumes, claims);
   startReclaimer(context, driver, volumes);
   startAttacher(context, driver, volumes);
 });
 
-function startProvisioner({ host, client, cloud }: CloudContext, driver: string, volumes: RunningInformer<PersistentVolume>): void {
+function startProvisioner(
+  { host, client, cloud }: CloudContext,
+  driver: string,
+  volumes: RunningInformer<PersistentVolume>,
+  claims: RunningInformer<PersistentVolumeClaim>,
+): void {
   const recorder = createEventRecorder(host, client, { component: `${driver}_${host.hostname}` });
   const record = (claim: PersistentVolumeClaim, type: 'Normal' | 'Warning', reason: string, message: string): void =>
     recorder.event({ ...claim, apiVersion: 'v1', kind: 'PersistentVolumeClaim' }, type, reason, message);
@@ -42,14 +49,14 @@ function startProvisioner({ host, client, cloud }: CloudContext, driver: string,
 
   function* provision(claim: PersistentVolumeClaim): Task<void> {
     const { annotations = {}, uid = '', namespace = '' } = claim.metadata;
-    const { accessModes = [], volumeName = '', volumeMode = 'Filesystem', resources } = claim.spec;
+    const { accessModes = [], volumeName = '', volumeMode = 'Filesystem' } = claim.spec;
     const name = `pvc-${uid}`;
     if (annotations['volume.kubernetes.io/storage-provisioner'] !== driver || volumeName !== '' || volumes.get(name) !== undefined) return;
     record(claim, 'Normal', 'Provisioning', `External provisioner is provisioning volume for claim "${keyOf(claim)}"`);
     if (accessModes.some((mode) => mode.endsWith('Many')))
       throw new CloudError('rpc error: code = InvalidArgument desc = Volume capabilities not supported');
     const storageClass = yield* client.get<StorageClass>(refs.storageClasses, '', classNameOf(claim));
-    const sizeGiB = Math.ceil(wholeValue(resources?.requests?.['storage'] ?? '1') / (1 << 30));
+    const sizeGiB = requestedGiB(claim);
     const { disks } = yield* cloud.call('CreateDisk', { name, sizeGiB, zone: yield* chooseZone(annotations[selectedNode], storageClass) });
     // An earlier attempt may have created the disk in another zone.
     const values = disks.filter((disk) => disk.name === name).map(({ zone }) => zone);
@@ -73,7 +80,7 @@ function startProvisioner({ host, client, cloud }: CloudContext, driver: string,
 
   reconcileEach(host, {
     name: 'provisioner',
-    watches: [startInformer<PersistentVolumeClaim>(host, client, refs.claims)],
+    watches: [claims],
     retryMs: 1000,
     reconcile: provision,
     onFailure: (claim, message) =>

@@ -34,6 +34,7 @@ import { startCertificateCleaner } from './certificates/cleaner.ts';
 import { startCertificateSigner } from './certificates/signer.ts';
 import { startBootstrapSigner, startTokenCleaner } from './bootstrap/controller.ts';
 import { startAttachDetachController } from './attach-detach/controller.ts';
+import { startExpandController } from './volume-expand/controller.ts';
 import { startResourceClaimController } from './resourceclaim/controller.ts';
 
 const controllers: Readonly<Record<string, (context: ControllerContext) => void>> = {
@@ -78,8 +79,9 @@ const controllers: Readonly<Record<string, (context: ControllerContext) => void>
 const onDemand: Readonly<Record<string, { readonly alias: string; readonly start: (context: ControllerContext) => void }>> = {
   'bootstrap-signer-controller': { alias: 'bootstrapsigner', start: startBootstrapSigner },
   'token-cleaner-controller': { alias: 'tokencleaner', start: startTokenCleaner },
-  // Upstream runs it always. Here only clouds have volumes that attach.
+  // Upstream runs these always. Here only clouds have volumes that attach and grow.
   'persistentvolume-attach-detach-controller': { alias: 'attachdetach', start: startAttachDetachController },
+  'persistentvolume-expander-controller': { alias: 'persistentvolume-expander', start: startExpandController },
 };
 
 /** `--controllers=*,-name`: a name with a dash is left out. */

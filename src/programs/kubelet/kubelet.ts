@@ -1,5 +1,5 @@
 // The kubelet's shared state: clients, the pods of this node and their workers, the node object.
-import type { Service, Node, Pod } from '../../api/generated/core-v1.ts';
+import type { Service, Node, PersistentVolumeClaim, Pod } from '../../api/generated/core-v1.ts';
 import { refs } from '../../client/resources.ts';
 import { watchUsage } from './usage.ts';
 import type { PrivilegedHost } from '../../kernel/host.ts';
@@ -123,11 +123,11 @@ export class Kubelet {
 
   // ---------------------------------------------------------------- events
 
-  record(pod: Pod, type: 'Normal' | 'Warning', reason: string, message: string, container?: string): void {
+  record(subject: Pod | PersistentVolumeClaim, type: 'Normal' | 'Warning', reason: string, message: string, container?: string): void {
     if (this.#recorder === undefined) return;
-    const isInit = container !== undefined && pod.spec.initContainers?.some((each) => each.name === container) === true;
+    const isInit = container !== undefined && (subject as Pod).spec.initContainers?.some((each) => each.name === container) === true;
     const fieldPath = container === undefined ? undefined : `spec.${isInit ? 'initContainers' : 'containers'}{${container}}`;
-    this.#recorder.event(pod, type, reason, message, fieldPath === undefined ? {} : { fieldPath });
+    this.#recorder.event(subject, type, reason, message, fieldPath === undefined ? {} : { fieldPath });
   }
 
   recordNode(type: 'Normal' | 'Warning', reason: string, message: string): void {

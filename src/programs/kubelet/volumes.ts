@@ -5,7 +5,7 @@ import { wholeValue } from '../../api/meta/quantity.ts';
 import { isRequestError } from '../../client/api-error.ts';
 import { refs } from '../../client/resources.ts';
 import type { PrivilegedHost } from '../../kernel/host.ts';
-import type { Task } from '../../kernel/task.ts';
+import type { Task, TaskHandle } from '../../kernel/task.ts';
 import type { ContainerConfig, Mount } from '../../wire/cri.ts';
 import { ConfigError, expand } from './env.ts';
 import type { KubeletEvent } from './events.ts';
@@ -15,7 +15,7 @@ import { referencesOf } from './object-cache.ts';
 import { MountError, ProjectedFiles } from './projected-files.ts';
 import { podKey } from './types.ts';
 import { uniqueVolumeName } from '../../api/storage/csi-names.ts';
-import { waitForAttach } from './attached-volumes.ts';
+import { keepExpanded, waitForAttach } from './attached-volumes.ts';
 
 export const podFolder = (uid: string): string => `/var/lib/kubelet/pods/${uid}`;
 
@@ -30,6 +30,8 @@ export class PodVolumes {
   readonly #folders = new Map<string, string>();
   readonly #files = new Set<string>();
   readonly #projected: ProjectedFiles;
+  /** By claim; only pods with a disk have it. */
+  #expanders: Map<string, TaskHandle> | undefined;
   #failures = 0;
   #isAcquired = false;
 
@@ -94,6 +96,8 @@ export class PodVolumes {
     for (const path of this.#folders.values()) if (path.includes('kubernetes.io~empty-dir')) this.#host.disk.remove(path);
     this.#files.clear();
     this.#folders.clear();
+    this.#expanders?.forEach((task) => task.cancel());
+    this.#expanders = undefined;
     this.inUse = [];
     this.isMounted = false;
     this.#kubelet.objects?.release(this.#uid);
@@ -248,8 +252,12 @@ export class PodVolumes {
       const folder = yield* waitForAttach(this.#kubelet, volume.spec.csi);
       if (folder === undefined) throw new MountError('timed out waiting for the volume to be attached');
       const gid = pod.spec.securityContext?.fsGroup;
-      const { mode = 0o755 } = this.#host.disk.attributes(folder);
-      this.#host.disk.setAttributes(folder, gid === undefined ? { mode } : { mode: mode | 0o2770, gid });
+      // A new disk gets a file system of its full size.
+      const { mode = 0o755, sizeBytes = wholeValue(volume.spec.capacity?.['storage']) } = this.#host.disk.attributes(folder);
+      this.#host.disk.setAttributes(folder, gid === undefined ? { mode, sizeBytes } : { mode: mode | 0o2770, gid, sizeBytes });
+      this.#expanders ??= new Map();
+      if (!this.#expanders.has(claimName))
+        this.#expanders.set(claimName, this.#host.tasks.spawn('expand', keepExpanded(this.#kubelet, pod, claimName, folder)));
       return folder;
     }
     if (volume.spec?.hostPath !== undefined) return yield* this.#mountOne(pod, { name: volumeName, hostPath: volume.spec.hostPath });

@@ -218,7 +218,8 @@ class Binder {
       ...bound.status,
       phase: 'Bound',
       accessModes: kept.spec.accessModes ?? [],
-      capacity: kept.spec.capacity ?? {},
+      // A volume that grows later is larger than its file system until the kubelet reports the new capacity.
+      capacity: (bound.status?.phase === 'Bound' ? bound.status.capacity : undefined) ?? kept.spec.capacity ?? {},
     });
   }
 

@@ -1,6 +1,6 @@
-// df and du: how full the file systems are that a process sees (the root, and those in memory), and how much a path takes.
+// df and du: how full the file systems are that a process sees (the root, attached disks, and those in memory), and how much a path takes.
 import type { Disk, Program } from '../../../kernel/host.ts';
-import { absolutePath, exists, usedBytes } from '../files.ts';
+import { absolutePath, entriesOf, exists, usedBytes } from '../files.ts';
 import { getopt, simple } from './applet.ts';
 import { rootDisk } from '../../images/root-disk.ts';
 
@@ -12,20 +12,36 @@ interface FileSystem {
   readonly used: number;
 }
 
+const attachedDisks = '/mnt/disks';
+
 /** Every machine here has the same disk, as far as its programs can tell. */
 const root: FileSystem = { name: 'overlay', path: '/', size: rootDisk.sizeBytes / 1024, used: rootDisk.systemBytes / 1024 };
 
 function fileSystems(disk: Disk): readonly FileSystem[] {
-  const allocated = disk.list('/').reduce((sum, path) => sum + (disk.attributes(path).allocatedBytes ?? 0), 0);
-  // Only containers have mounts.
-  const name = disk.mountPoints.length === 0 ? '/dev/sda1' : root.name;
-  const found: FileSystem[] = [{ ...root, name, used: Math.min(root.size, root.used + Math.ceil(allocated / 1024)) }];
-  for (const path of [...disk.mountPoints].sort()) {
-    const { sizeBytes } = disk.attributes(path);
+  // Only containers have mounts. A machine sees its attached disks.
+  const isMachine = disk.mountPoints.length === 0;
+  const folders = isMachine ? entriesOf(disk, attachedDisks).map((name) => `${attachedDisks}/${name.slice(0, -1)}`) : disk.mountPoints;
+  const own: FileSystem[] = [];
+  let disks = 0;
+  for (const path of [...folders].sort()) {
+    const { sizeBytes, medium } = disk.attributes(path);
     if (sizeBytes === undefined) continue;
-    found.push({ name: 'tmpfs', path, size: Math.floor(sizeBytes / 1024), used: Math.ceil(usedBytes(disk, path) / 1024) });
+    const name = medium ?? `/dev/sd${String.fromCharCode(98 + disks++)}`;
+    own.push({ name, path, size: Math.floor(sizeBytes / 1024), used: Math.ceil(usedBytes(disk, path) / 1024) });
   }
-  return found;
+  const onRoot = disk.list('/').filter((file) => !own.some(({ path }) => file.startsWith(`${path}/`)));
+  const allocated = onRoot.reduce((sum, path) => sum + (disk.attributes(path).allocatedBytes ?? 0), 0);
+  const used = Math.min(root.size, root.used + Math.ceil(allocated / 1024));
+  return [{ ...root, name: isMachine ? '/dev/sda1' : root.name, used }, ...own];
+}
+
+const holding = (all: readonly FileSystem[], path: string): FileSystem =>
+  all.filter((each) => each.path === '/' || path === each.path || path.startsWith(`${each.path}/`)).at(-1) ?? root;
+
+/** The free bytes of the file system that holds the path. */
+export function freeBytes(disk: Disk, path: string): number {
+  const { size, used } = holding(fileSystems(disk), path);
+  return (size - used) * 1024;
 }
 
 /** `39.2G` as busybox says it. */
@@ -41,9 +57,7 @@ function readable(kilobytes: number): string {
 export const df: Program = simple('df', (host, args) => {
   const { flags, operands } = getopt(args, '');
   const all = fileSystems(host.disk);
-  const holding = (path: string): FileSystem =>
-    all.filter((each) => each.path === '/' || path === each.path || path.startsWith(`${each.path}/`)).at(-1) ?? root;
-  const shown = operands.length === 0 ? all : operands.map((operand) => holding(absolutePath(host, operand)));
+  const shown = operands.length === 0 ? all : operands.map((operand) => holding(all, absolutePath(host, operand)));
   const amount = flags.has('h') ? readable : String;
   const row = (cells: readonly string[]): string =>
     `${(cells[0] ?? '').padEnd(20)} ${(cells[1] ?? '').padStart(9)} ${(cells[2] ?? '').padStart(9)} ` +

@@ -1,8 +1,8 @@
 // fallocate and dd: create a file that takes up disk space and has no content. They are the way to fill a disk here.
 import type { Host, Program } from '../../../kernel/host.ts';
-import { rootDisk } from '../../images/root-disk.ts';
 import { absolutePath, isFolder, usedBytes } from '../files.ts';
 import { getopt, simple } from './applet.ts';
+import { freeBytes } from './df.ts';
 
 /** `10M` in bytes; NaN if the text is no size. */
 function parseSize(text = ''): number {
@@ -12,23 +12,15 @@ function parseSize(text = ''): number {
   return bytes;
 }
 
-/** The free bytes of the tmpfs that holds the file, or else of an empty root disk. */
-function roomFor({ disk }: Host, path: string): number {
-  const mount = disk.mountPoints.find((each) => path.startsWith(`${each}/`)) ?? '/';
-  const { sizeBytes } = disk.attributes(mount);
-  if (sizeBytes === undefined) return rootDisk.sizeBytes - rootDisk.systemBytes;
-  return sizeBytes - usedBytes(disk, mount) + usedBytes(disk, path);
-}
-
-/** Returns the error, if any. */
+/** Returns the error, if any. A file that does not fit takes all the room that is left, as on ext4. */
 function allocate(host: Host, file: string, allocatedBytes: number): string | undefined {
   const path = absolutePath(host, file);
   if (path === '/dev/null') return undefined;
-  if (allocatedBytes > roomFor(host, path)) return 'No space left on device';
   if (isFolder(host.disk, path)) return 'Is a directory';
+  const room = freeBytes(host.disk, path) + usedBytes(host.disk, path);
   if (host.disk.read(path) === undefined) host.disk.write(path, '');
-  host.disk.setAttributes(path, { allocatedBytes });
-  return undefined;
+  host.disk.setAttributes(path, { allocatedBytes: Math.min(allocatedBytes, room) });
+  return allocatedBytes > room ? 'No space left on device' : undefined;
 }
 
 export const fallocate: Program = simple('fallocate', (host, args) => {
