@@ -76,6 +76,37 @@ describe("a node's tools", () => {
     shell('ssh w1-k8s systemctl start kubelet');
     expect(shell('ssh w1-k8s journalctl -u kubelet')).toContain('"Successfully registered node" node="w1-k8s"');
   });
+  it('crictl pulls an image, and prunes it', () => {
+    expect(shell('ssh w1-k8s "crictl pull redis; crictl rmi --prune"')).toMatch(/^Image is up to date[^]*Deleted: \S+redis:latest\n/);
+    expect(shell('ssh w1-k8s crictl images')).toMatch(/^(?![^]*redis)[^]*kube-proxy[^]*pause/);
+  });
+  it.each([
+    ['ssh w1-k8s sysctl net.ipv4.ip_forward', /^net.ipv4.ip_forward = 1\n$/],
+    ['ssh w1-k8s "cat /var/log/pods/*/kube-proxy/0.log"', /^2026-\S+Z stderr F I0101 /],
+    ['ssh w1-k8s ip route get 192.168.1.77', /^192.168.1.77 dev eth0 src 192.168.1.101\n$/],
+    ['ssh w1-k8s iptables -t nat -S POSTROUTING', /^-P POSTROUTING ACCEPT\n-A POSTROUTING .* -j KUBE-POSTROUTING\n$/],
+    ['kubectl get --raw /api/v1/nodes/w1-k8s/proxy/configz', /^\{"kubeletconfig":.*"maxPods":110/],
+  ])('%s', (line, pattern) => expect(shell(line)).toMatch(pattern));
+  it("conntrack shows a node port's rewriting, and iptables and ipset show a NetworkPolicy", () => {
+    const overrides = `--overrides='{"spec":{"nodeName":"w1-k8s"}}'`;
+    shell(
+      `kubectl run web --image=nginx -l app=web ${overrides}; kubectl create service nodeport web --tcp=80 --node-port=30080; sleep 15`,
+    );
+    const pod = shell('kubectl get pod web -o jsonpath={.status.podIP}');
+    expect(shell('curl -so /dev/null w1-k8s:30080; ssh w1-k8s conntrack -L --dport 30080')).toMatch(
+      new RegExp(`^tcp .* TIME_WAIT src=192.168.1.5 dst=192.168.1.101 .* src=${pod} dst=192.168.1.101 sport=80 `),
+    );
+    const spec = '{podSelector: {}, ingress: [{from: [{podSelector: {}}], ports: [{port: 80}]}]}';
+    shell(
+      `echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: own}, spec: ${spec}}' | kubectl apply -f -; sleep 2`,
+    );
+    const saved = shell('ssh w1-k8s iptables-save');
+    // Calico names the device after the SHA-1 of "default.web".
+    expect(shell('ssh w1-k8s ip route')).toContain(`${pod} dev cali68caf03a5f4 scope link`);
+    const chain = /-A cali-tw-cali68caf03a5f4 -j (cali-pi-\S+)\n.*RETURN\n.*-j DROP/.exec(saved)?.[1];
+    const set = new RegExp(`-A ${chain} -m set --match-set (\\S+) src .*--dports 80 .*knp.default.own ingress`).exec(saved)?.[1];
+    expect(shell(`ssh w1-k8s ipset list ${set}`)).toContain(`Members:\n${pod}\n`);
+  });
   it('ip and iptables-save show what the network add-on and kube-proxy have programmed', () => {
     expect(shell('ssh w1-k8s ip route')).toMatch(/^10\.244\.\d\.0\/24 via 192\.168\.1\.102 dev eth0 proto bird$/m);
     // The name that this chain has in every cluster.

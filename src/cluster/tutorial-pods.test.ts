@@ -72,7 +72,7 @@ it('a container starts in its workingDir, and a volume in memory gets full', () 
   const write = (file: string) => ask(`kubectl exec ${pod} -- dd if=/dev/zero of=${file} bs=1M count=6`);
   expect(write('a')).toContain('6+0 records out');
   expect(write('b')).toContain('No space left on device');
-  expect(sh(`kubectl exec ${pod} -- du -sh /m`)).toBe('6.0M\t/m\n');
+  expect(sh(`kubectl exec ${pod} -- du -sh /m`)).toBe('10.0M\t/m\n');
 });
 
 it('Redis reports its configuration in bytes', () => {

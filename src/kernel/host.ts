@@ -1,7 +1,7 @@
 // All that a program may touch. Programs receive a Host and nothing else of the world; root daemons receive a PrivilegedHost.
 import type { Proc, Signal } from './proc.ts';
 import type { Task, TaskHandle, Wait } from './task.ts';
-import type { Network, Transport } from './network-api.ts';
+import type { Network, TrackedConnection, Transport } from './network-api.ts';
 import type { Disk } from './disk-api.ts';
 
 export type * from './disk-api.ts';
@@ -327,6 +327,7 @@ export interface FilterChain {
 
 /** Accepts a packet whose peer and port are both listed; an absent list matches everything. */
 export interface FilterRule {
+  readonly policy?: string;
   readonly peers?: readonly FilterPeer[];
   readonly ports?: readonly FilterPort[];
 }
@@ -366,7 +367,7 @@ export interface OperatingSystem {
   /** Closes the namespace's listeners and connections. Its processes keep running. */
   deleteNamespace(name: string): void;
   namespaces(): readonly string[];
-  addAddress(namespace: string, address: string): void;
+  addAddress(namespace: string, address: string, gateway?: string): void;
   /** The addresses of all namespaces except the machine's own. */
   podAddresses(): readonly string[];
   /** Full replacement of one owner's routes. */
@@ -375,6 +376,7 @@ export interface OperatingSystem {
   /** Full replacement of one owner's NAT services; existing connections keep their way (conntrack). `mode` is shown, e.g. `iptables`. */
   setNat(owner: string, mode: string, services: readonly NatService[]): void;
   nat(): readonly { readonly owner: string; readonly mode: string; readonly services: readonly NatService[] }[];
+  connections(): readonly TrackedConnection[];
   /** Full replacement of one owner's packet filters. */
   setFilters(owner: string, filters: readonly PacketFilter[]): void;
   filters(): readonly PacketFilter[];

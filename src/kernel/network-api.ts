@@ -23,6 +23,8 @@ export interface Network {
   /** The first address of this namespace that is not loopback, or '' while it has none. */
   readonly address: string;
   readonly addresses: readonly string[];
+  /** For showing: the address of the bridge that this namespace is plugged into, with the subnet's length, e.g. `10.244.1.1/24`. */
+  readonly gateway: string | undefined;
   /**
    * Opens a port in this namespace. `address` is `:port` (all addresses), `ip:port`, or `unix:/path` (this machine only).
    * Throws NetworkError EADDRINUSE when taken.
@@ -52,6 +54,15 @@ export interface SocketStatus {
   readonly remote?: string;
   readonly pid: number;
   readonly process: string;
+}
+
+/** A connection as one machine on its path tracks it. All addresses are `ip:port`; the reply's differ if the machine rewrites them. */
+export interface TrackedConnection {
+  readonly transport: Transport;
+  readonly original: readonly [source: string, destination: string];
+  readonly reply: readonly [source: string, destination: string];
+  /** Absent while it is open. */
+  readonly closedMs?: number;
 }
 
 export type Transport = 'tcp' | 'udp';

@@ -97,6 +97,8 @@ export function* resolve(host: Host, name: string, type: DnsQuery['type'] = 'A')
 /** Asks the name servers, and also returns the full name that the search domains led to. Throws DnsError when there is no record. */
 export function* lookUp(host: Host, name: string, type: DnsQuery['type']): Task<{ fullName: string; values: readonly string[] }> {
   const config = parseResolvConf(host.disk.readText('/etc/resolv.conf') ?? '');
+  // A machine without name servers knows the whole outside world from its hosts file, so any other name does not exist.
+  if (config.servers.length === 0) throw new DnsError(`lookup ${name}: no such host`, true, false);
   let lastServer = '';
   for (const candidate of computeCandidates(name, config)) {
     const { server, records } = yield* askServers(host, config, name, { name: candidate, type });
@@ -109,7 +111,7 @@ export function* lookUp(host: Host, name: string, type: DnsQuery['type']): Task<
 
 /** Tries each server in turn. If none answers it throws, which ends the search for `name`, as in Go. */
 function* askServers(host: Host, config: ResolverConfig, name: string, query: Pick<DnsQuery, 'name' | 'type'>) {
-  const servers = config.servers.length > 0 ? config.servers : ['127.0.0.1'];
+  const { servers } = config;
   let last = { server: servers[0], failure: 'server misbehaving', timedOut: false };
   for (let attempt = 0; attempt < config.attempts; attempt++) {
     for (const server of servers) {

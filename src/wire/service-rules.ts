@@ -9,12 +9,24 @@ export function renderRules(mode: string, rules: readonly NatService[], podAddre
       return renderIpvs(rules);
     case 'nftables':
       return renderNftables(rules, podAddresses);
-    case 'userspace':
-      return renderUserspace(rules);
     default:
-      return renderIptables(rules);
+      return saveText(iptablesRules(mode, rules));
   }
 }
+
+/** Rules by table. A rule begins with its chain. */
+export type Tables = Readonly<Record<'filter' | 'nat', readonly string[]>>;
+
+const builtInChains = { filter: ['INPUT', 'FORWARD', 'OUTPUT'], nat: ['PREROUTING', 'INPUT', 'OUTPUT', 'POSTROUTING'] };
+
+/** What kube-proxy keeps in iptables. In ipvs mode these are a few rules, whose number does not grow with the Services. */
+export function iptablesRules(mode: string | undefined, rules: readonly NatService[]): Tables {
+  if (mode === 'iptables') return serviceChains(rules);
+  if (mode === 'userspace') return { filter: [], nat: portalRules(rules) };
+  return { filter: [], nat: mode === 'ipvs' ? [...entryRules, 'KUBE-SERVICES -m set --match-set KUBE-CLUSTER-IP dst,dst -j ACCEPT'] : [] };
+}
+
+export const saveText = ({ filter, nat }: Tables): string => tableText('filter', filter) + tableText('nat', nat);
 
 /** The first characters of base32(sha256(text)): how kube-proxy names its chains. */
 function hash(text: string, length = 16): string {
@@ -30,33 +42,44 @@ const split = (address: string): [string, string] => [
   address.slice(address.lastIndexOf(':') + 1),
 ];
 
-const comment = (text: string): string => `-m comment --comment "${text}"`;
+export const comment = (text: string): string => `-m comment --comment "${text}"`;
 
 function matchOf({ address, transport, kind }: NatService, text: string, condition = ''): string {
   const [ip, port] = split(address);
   return `${condition}${kind === 'node port' ? '' : `-d ${ip}/32 `}-p ${transport} ${comment(text)} -m ${transport} --dport ${port}`;
 }
 
-/** One table as iptables-save prints it: the names of the chains, then their rules, chain by chain. A rule begins with its chain. */
-function tableText(name: string, rules: readonly string[]): string {
+/** One table as iptables-save prints it: the names of the chains, then their rules, chain by chain. */
+export function tableText(name: keyof Tables, rules: readonly string[]): string {
   const chains = new Map<string, string>();
   for (const rule of new Set(rules)) {
     const chain = rule.slice(0, rule.indexOf(' '));
     chains.set(chain, `${chains.get(chain) ?? ''}-A ${rule}\n`);
+    // A chain without rules exists if a rule leads to it.
+    const target = / -[jg] (\w+-\S+)$/.exec(rule)?.[1];
+    if (target !== undefined && !chains.has(target)) chains.set(target, '');
   }
-  const builtIn = [...chains.keys()].filter((chain) => !chain.includes('-'));
-  const own = [...chains.keys()].filter((chain) => chain.includes('-')).sort();
+  const builtIn = builtInChains[name];
+  const own = [...chains.keys()].filter((chain) => !builtIn.includes(chain)).sort();
   const heads = [...builtIn.map((chain) => `:${chain} ACCEPT [0:0]\n`), ...own.map((chain) => `:${chain} - [0:0]\n`)];
-  return `*${name}\n${heads.join('')}${[...builtIn, ...own].map((chain) => chains.get(chain)).join('')}COMMIT\n`;
+  return `*${name}\n${heads.join('')}${[...builtIn, ...own].map((chain) => chains.get(chain) ?? '').join('')}COMMIT\n`;
 }
 
 const entryRules = [
   `PREROUTING ${comment('kubernetes service portals')} -j KUBE-SERVICES`,
   `OUTPUT ${comment('kubernetes service portals')} -j KUBE-SERVICES`,
   'KUBE-MARK-MASQ -j MARK --set-xmark 0x4000/0x4000',
+  `POSTROUTING ${comment('kubernetes postrouting rules')} -j KUBE-POSTROUTING`,
+  'KUBE-POSTROUTING -m mark ! --mark 0x4000/0x4000 -j RETURN',
+  'KUBE-POSTROUTING -j MARK --set-xmark 0x4000/0x0',
+  `KUBE-POSTROUTING ${comment('kubernetes service traffic requiring SNAT')} -j MASQUERADE --random-fully`,
 ];
 
-function renderIptables(rules: readonly NatService[]): string {
+const portals = `-m conntrack --ctstate NEW ${comment('kubernetes service portals')} -j KUBE-SERVICES`;
+const externalPortals = `-m conntrack --ctstate NEW ${comment('kubernetes externally-visible service portals')} -j KUBE-EXTERNAL-SERVICES`;
+const filterEntryRules = [`INPUT ${externalPortals}`, `FORWARD ${portals}`, `FORWARD ${externalPortals}`, `OUTPUT ${portals}`];
+
+function serviceChains(rules: readonly NatService[]): Tables {
   const rejects = rules
     .filter(({ backends }) => backends.length === 0)
     .map((rule) => {
@@ -66,7 +89,7 @@ function renderIptables(rules: readonly NatService[]): string {
     });
   const last = comment('kubernetes service nodeports; NOTE: this must be the last rule in this chain');
   const nat = [...entryRules, ...rules.flatMap(natRules), `KUBE-SERVICES ${last} -m addrtype --dst-type LOCAL -j KUBE-NODEPORTS`];
-  return tableText('filter', rejects) + tableText('nat', nat);
+  return { filter: [...filterEntryRules, ...rejects], nat };
 }
 
 /** With externalTrafficPolicy Local, outside traffic has its own list of backends. */
@@ -98,10 +121,6 @@ function natRules(rule: NatService): readonly string[] {
   }
   return lines;
 }
-
-/** The few iptables rules that remain in ipvs mode. Their number does not grow with the Services. */
-export const iptablesBesideIpvs = (): string =>
-  tableText('nat', [...entryRules, 'KUBE-SERVICES -m set --match-set KUBE-CLUSTER-IP dst,dst -j ACCEPT']);
 
 function renderIpvs(rules: readonly NatService[]): string {
   const lines = [
@@ -179,13 +198,12 @@ export const clusterIps = (rules: readonly NatService[]): readonly string[] => [
 ];
 
 /** In userspace mode (until 1.25) the only backend of a rule is a port of kube-proxy itself. */
-function renderUserspace(rules: readonly NatService[]): string {
-  const lines = rules.flatMap((rule) => {
+function portalRules(rules: readonly NatService[]): readonly string[] {
+  return rules.flatMap((rule) => {
     const chain = rule.kind === 'node port' ? 'KUBE-NODEPORT' : 'KUBE-PORTALS';
     return rule.backends.flatMap((proxy) => [
       `${chain}-CONTAINER ${matchOf(rule, rule.name)} -j REDIRECT --to-ports ${split(proxy)[1]}`,
       `${chain}-HOST ${matchOf(rule, rule.name)} -j DNAT --to-destination ${proxy}`,
     ]);
   });
-  return tableText('nat', lines);
 }

@@ -3,6 +3,7 @@ import type { Disk, FileAttributes, Mailbox, SpawnOptions } from '../host.ts';
 import type { Task } from '../task.ts';
 import { DiskFull } from './disk-full.ts';
 import { type Tmpfs, type Mount, setgid, MachineDisk } from './disk.ts';
+import { kernelSettings } from './kernel-settings.ts';
 import { normalisePath, isUnder, parentOf } from './path.ts';
 
 /** Replaces the prefix `from` of `path` with `to`. All paths must be normalised. */
@@ -152,7 +153,8 @@ export class DiskView implements Disk {
   read(path: string): unknown {
     if (path === '/proc/self/status' || path === '/proc/1/status') return statusText(this.user);
     const own = this.disk.read(this.place(path).path);
-    return own === undefined && this.imagePaths(path).length > 0 ? this.imageFiles?.[normalisePath(path)] : own;
+    if (own !== undefined) return own;
+    return this.imagePaths(path).length > 0 ? this.imageFiles?.[normalisePath(path)] : kernelSettings.get(path);
   }
   readText(path: string): string | undefined {
     const value = this.read(path);

@@ -286,14 +286,16 @@ export class SimMachine implements Machine, RoutedMachine {
       },
       deleteNamespace: (name) => this.deleteNamespace(name),
       namespaces: () => [...this.namespaces.keys()],
-      addAddress: (namespace, address) => {
+      addAddress: (namespace, address, gateway) => {
         this.find(namespace).addresses.push(address);
+        if (gateway !== undefined) this.find(namespace).gateway = gateway;
       },
       podAddresses: () => [...this.namespaces.values()].flatMap((each) => (each === this.host ? [] : each.addresses)),
       setRoutes: (owner: string, routes: readonly Route[]) => this.routing.setRoutes(owner, routes),
       routes: () => this.routing.routes(),
       setNat: (owner: string, mode: string, services: readonly NatService[]) => this.routing.setNat(owner, mode, services),
       nat: () => this.routing.nat(),
+      connections: () => world.fabric.conntrack.list(this.name, world.fabric.ends.values()),
       setFilters: (owner: string, filters: readonly PacketFilter[]) => this.routing.filters.set(owner, filters),
       filters: () => this.routing.filters.list(),
       onFirstEvent: (type: string, action: () => void) =>

@@ -113,6 +113,9 @@ class ProcessNetwork extends Part implements Network {
   get addresses(): readonly string[] {
     return this.process.namespace.addresses;
   }
+  get gateway(): string | undefined {
+    return this.process.namespace.gateway;
+  }
   listen(address: string, options: ListenOptions = {}): Listener {
     return this.process.machine.world.fabric.listen(this.process, address, options);
   }

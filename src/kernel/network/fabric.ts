@@ -7,6 +7,7 @@ import { Timer } from '../waits.ts';
 import type { FaultRule, KernelEvent, Place, Verdict } from '../world.ts';
 import { splitAddress } from './cidr.ts';
 import { Delivery, Socket, type SocketServices, type SocketOwner } from './connection.ts';
+import { Conntrack } from './conntrack.ts';
 import { decideVerdict } from './faults.ts';
 import { SimListener } from './listener.ts';
 import { NetworkError } from './network-error.ts';
@@ -42,6 +43,7 @@ export class Fabric implements SocketServices, RouteWorld {
   readonly faults = new Map<string, FaultRule>();
   /** All open sockets, by id. */
   readonly ends = new Map<number, Socket>();
+  readonly conntrack = new Conntrack();
   latency: (from: string, to: string) => number;
   private readonly world: FabricWorld;
   private nextConnection = 0;
@@ -97,6 +99,7 @@ export class Fabric implements SocketServices, RouteWorld {
   closed(end: Socket, error: NetworkErrorShape | undefined): void {
     if (!this.ends.delete(end.id)) return;
     (end.holder as SimProcess).ends.delete(end);
+    this.conntrack.closed(end, this.nowMs);
     if (!this.ends.has(peerIdOf(end)))
       this.world.emit(end.holder.place, {
         type: 'net.closed',

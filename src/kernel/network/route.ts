@@ -7,6 +7,7 @@ export interface Namespace {
   readonly name: string;
   readonly machine: RoutedMachine;
   readonly addresses: string[];
+  gateway?: string;
   /** Listeners by `transport/port`. */
   readonly ports: Map<string, unknown[]>;
 }

@@ -63,10 +63,11 @@ class PolicyCompiler {
       ({ spec }) => spec.policyTypes?.includes(type) === true && matchesLabelSelector(spec.podSelector ?? {}, pod.labels),
     );
     if (selecting.length === 0) return undefined;
-    const rules =
+    const rulesOf = ({ spec }: NetworkPolicy): readonly FilterRule[] =>
       type === 'Ingress'
-        ? selecting.flatMap(({ spec }) => (spec.ingress ?? []).map((rule) => this.#ingressRule(pod, rule.from ?? [], rule.ports ?? [])))
-        : selecting.flatMap(({ spec }) => (spec.egress ?? []).map((rule) => this.#egressRule(pod, rule.to ?? [], rule.ports ?? [])));
+        ? (spec.ingress ?? []).map((rule) => this.#ingressRule(pod, rule.from ?? [], rule.ports ?? []))
+        : (spec.egress ?? []).map((rule) => this.#egressRule(pod, rule.to ?? [], rule.ports ?? []));
+    const rules = selecting.flatMap((policy) => rulesOf(policy).map((rule) => ({ ...rule, policy: nameOf(policy) })));
     return { policies: selecting.map(nameOf), rules };
   }
 

@@ -76,10 +76,10 @@ describe('pulling', () => {
         'server message: insufficient_scope: authorization failed',
     ));
   it('from an unknown registry', () =>
-    expect(message(pull('nowhere.example/app').results).replace(/127.0.0.1:\d{5}/, 'HERE')).toBe(
+    expect(message(pull('nowhere.example/app').results)).toBe(
       'failed to pull and unpack image "nowhere.example/app:latest": failed to resolve reference ' +
         '"nowhere.example/app:latest": failed to do request: Head "https://nowhere.example/v2/app/manifests/latest": dial tcp: ' +
-        'lookup nowhere.example on 127.0.0.1:53: read udp HERE->127.0.0.1:53: read: connection refused',
+        'lookup nowhere.example: no such host',
     ));
   it('by the name that the registry had before', () =>
     expect(pull('k8s.gcr.io/pause:3.2').results[0]).toMatchObject({

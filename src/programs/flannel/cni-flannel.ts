@@ -31,7 +31,7 @@ export const cniFlannel: Program = {
       last: parseIpv4(address) ?? 0,
       taken: { ...store.taken, [address]: containerId },
     } satisfies AddressStore);
-    (host as PrivilegedHost).os.addAddress(namespace, address);
+    (host as PrivilegedHost).os.addAddress(namespace, address, subnet);
     const result: CniResult = {
       cniVersion: '1.0.0',
       ips: [{ address: `${address}/24`, gateway: subnet.replace(/\/.*$/, '') }],

@@ -37,6 +37,8 @@ export interface KubeletConfig {
   readonly version: string;
   readonly osImage: string;
   readonly kernelVersion: string;
+  /** The configuration file as it was at the start. */
+  readonly file: FileConfig;
 }
 
 interface FileConfig {
@@ -129,5 +131,30 @@ export function readConfig(
     version: imageVersion(host, packageVersion(host.disk, 'kubelet')),
     osImage: /^PRETTY_NAME="(.*)"/m.exec(host.disk.readText('/etc/os-release') ?? '')?.[1] ?? 'Debian GNU/Linux 13 (trixie)',
     kernelVersion: host.proc.kernelRelease,
+    file,
   };
 }
+
+/** The answer to /configz: the file, completed with the defaults and flags that this kubelet obeys. */
+export function describeConfig(config: KubeletConfig): object {
+  const { file, staticPodPath, port, clusterDNS, clusterDomain, maxPods, serializeImagePulls, rotateCertificates, registerNode } = config;
+  const defaults = {
+    nodeStatusUpdateFrequency: '10s',
+    nodeStatusReportFrequency: '5m0s',
+    imageGCHighThresholdPercent: 85,
+    evictionHard: { 'memory.available': '100Mi', 'nodefs.available': '10%' },
+    evictionPressureTransitionPeriod: '5m0s',
+  };
+  const chosen = { staticPodPath, port, clusterDNS, clusterDomain, maxPods, serializeImagePulls, rotateCertificates, registerNode };
+  const containerRuntimeEndpoint = config.criSocket.replace(':', '://');
+  return {
+    ...defaults,
+    ...withoutZeroTimes(file),
+    ...chosen,
+    nodeLeaseDurationSeconds: config.leaseDurationSeconds,
+    containerRuntimeEndpoint,
+  };
+}
+
+/** kubeadm writes `0s` where it wants the default. */
+const withoutZeroTimes = (file: FileConfig): object => Object.fromEntries(Object.entries(file).filter(([, value]) => value !== '0s'));

@@ -3,13 +3,14 @@ import { isRequestError } from '../../client/api-error.ts';
 import type { Task } from '../../kernel/task.ts';
 import { formatNanoTime, parseTime } from '../../api/meta/time.ts';
 import { NetworkError } from '../../kernel/network/network-error.ts';
-import { type ContainerStatus, logText, type LogRecord } from '../../wire/cri.ts';
+import { type ContainerStatus, formatCriLine, logText, type LogRecord } from '../../wire/cri.ts';
 import { answerFile } from '../../wire/file-server.ts';
 import type { HttpRequest, HttpResponse } from '../../wire/http.ts';
 import { type Peer, serveHttp, type StreamReply } from '../../wire/http-server.ts';
 import type { HttpStream } from '../../wire/http-client.ts';
 import { issueCertificate, loadCertificates, loadKeyPair, verifyPeer } from '../../wire/tls-handshake.ts';
 import type { KeyPair } from '../../wire/tls.ts';
+import { describeConfig } from './config.ts';
 import { summary } from './stats.ts';
 import type { Kubelet } from './kubelet.ts';
 import { answerMetrics } from './metrics.ts';
@@ -71,6 +72,8 @@ function* answer(kubelet: Kubelet, request: HttpRequest, peer: Peer): Task<HttpR
       return yield* openShell(kubelet, root, parts, request);
     case 'portForward':
       return yield* openPort(kubelet, parts, new Map(request.query));
+    case 'configz':
+      return { status: 200, headers: {}, body: { kubeletconfig: describeConfig(kubelet.config) } };
     case 'stats':
       return { status: 200, headers: {}, body: yield* summary(kubelet) };
     case 'metrics':
@@ -204,10 +207,6 @@ export function selectLines(records: readonly LogRecord[], options: LogOptions):
   if (options.limitBytes === undefined) return lines;
   return [lines.join('').slice(0, options.limitBytes)];
 }
-
-/** A line in the format of the runtime's log file. */
-const formatCriLine = (record: LogRecord): string =>
-  `${formatNanoTime(record.timeMs)} ${record.stream} ${record.partial === true ? 'P' : 'F'} ${record.text}\n`;
 
 const formatLine = (record: LogRecord, options: LogOptions): string =>
   `${options.timestamps ? `${formatNanoTime(record.timeMs)} ` : ''}${logText(record)}`;

@@ -1,5 +1,6 @@
 // Paths and folders over the machine's disk, which knows files only: an empty folder is kept by a marker file.
 import type { Disk, Host } from '../../kernel/host.ts';
+import { formatCriLine, type LogRecord } from '../../wire/cri.ts';
 
 export const folderMarker = '.folder';
 
@@ -80,7 +81,8 @@ export function contentText(disk: Disk, path: string): string | undefined {
 }
 
 function logLine(record: unknown): string {
-  const text = (record as { readonly text?: unknown } | null)?.text;
+  const { text, stream } = (record ?? {}) as { readonly text?: unknown; readonly stream?: unknown };
+  if (stream !== undefined) return formatCriLine(record as LogRecord);
   if (typeof text === 'string') return text.endsWith('\n') ? text : `${text}\n`;
   return `${JSON.stringify(record)}\n`;
 }

@@ -2,7 +2,7 @@
 import type { Host } from '../../../kernel/host.ts';
 import { NetworkError } from '../../../kernel/network/network-error.ts';
 import type { Task } from '../../../kernel/task.ts';
-import type { ContainerStatus } from '../../../wire/cri.ts';
+import type { ContainerStatus, ImageRecord } from '../../../wire/cri.ts';
 import { HttpClient } from '../../../wire/http-client.ts';
 import { osOf } from '../shell.ts';
 import { applet, getopt, type Options } from './applet.ts';
@@ -67,6 +67,22 @@ function* run(host: Host, ask: CallRuntime, verb: string, ids: readonly string[]
       host.output.error(stderr);
       return exitCode === 0 ? 0 : 1;
     }
+    case 'pull': {
+      const { imageRef } = yield* ask('ImageService/PullImage', { image: ids[0] ?? '' });
+      host.output.write(`Image is up to date for ${imageRef.replace(/^.*@/, '')}\n`);
+      return 0;
+    }
+    case 'rmi':
+      return yield* removeImages(host, ask, ids, options);
+    case 'info': {
+      const { runtimeReady, networkReady, networkMessage } = yield* ask('RuntimeService/Status', {});
+      const conditions = [
+        { message: '', reason: '', status: runtimeReady, type: 'RuntimeReady' },
+        { message: networkMessage, reason: networkReady ? '' : 'NetworkPluginNotReady', status: networkReady, type: 'NetworkReady' },
+      ];
+      host.output.write(`${JSON.stringify({ status: { conditions } }, undefined, 2)}\n`);
+      return 0;
+    }
     case 'stop':
       for (const id of ids) {
         const { id: containerId } = yield* findContainer(ask, id);
@@ -77,7 +93,7 @@ function* run(host: Host, ask: CallRuntime, verb: string, ids: readonly string[]
     default:
       host.output.error(
         'crictl knows here: ps [-a] [-q] [--name NAME], pods, images, version, stats [ID], inspect ID, ' +
-          'logs [-f] [--tail=N] ID, exec ID COMMAND, stop ID\n',
+          'logs [-f] [--tail=N] ID, exec ID COMMAND, stop ID, info, pull IMAGE, rmi IMAGE|--prune\n',
       );
       return 1;
   }
@@ -144,6 +160,26 @@ function* listImages(host: Host, ask: CallRuntime, { flags }: Options): Task<num
   );
   if (flags.has('q')) for (const { id } of images) host.output.write(`${id}\n`);
   else table(host, [['IMAGE', 'TAG', 'IMAGE ID', 'SIZE'], ...rows]);
+  return 0;
+}
+
+/** `--prune` removes the images that no container uses. */
+function* removeImages(host: Host, ask: CallRuntime, names: readonly string[], { flags }: Options): Task<number> {
+  const { images } = yield* ask('ImageService/ListImages', {});
+  const { containers } = yield* ask('RuntimeService/ListContainers', {});
+  const isUsed = ({ repoDigests, repoTags }: ImageRecord): boolean =>
+    containers.some(({ imageRef }) => repoDigests.includes(imageRef)) || repoTags.some((tag) => tag.includes('/pause:'));
+  const doomed = flags.has('prune') ? images.filter((image) => !isUsed(image)) : [];
+  for (const name of names) {
+    const image = images.find(({ id }) => shortId(id) === name) ?? (yield* ask('ImageService/ImageStatus', { image: name })).image;
+    if (image === undefined) throw new RuntimeError(`no such image ${name}`);
+    doomed.push(image);
+  }
+  for (const { repoTags, repoDigests } of doomed)
+    for (const image of repoTags.length > 0 ? repoTags : repoDigests) {
+      yield* ask('ImageService/RemoveImage', { image });
+      host.output.write(`Deleted: ${image}\n`);
+    }
   return 0;
 }
 

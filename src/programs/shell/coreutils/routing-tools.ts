@@ -1,96 +1,21 @@
-// ip, iptables-save, ipvsadm, nft: a machine's addresses, its routes and the rules for Services, as they are programmed at this moment.
-import type { Host, NatService, OperatingSystem, Program, Route } from '../../../kernel/host.ts';
-import { clusterIps, iptablesBesideIpvs, renderRules } from '../../../wire/service-rules.ts';
+// iptables, ipset, ipvsadm, nft, conntrack: a machine's rules for Services and NetworkPolicies at this moment, and their effect.
+import type { Host, NatService, OperatingSystem, Program, TrackedConnection } from '../../../kernel/host.ts';
+import { splitAddress } from '../../../kernel/network/cidr.ts';
+import { iptablesRules, renderRules, saveText, tableText, type Tables } from '../../../wire/service-rules.ts';
 import { osOf } from '../shell.ts';
 import { getopt, simple } from './applet.ts';
-import { sha256Hex } from '../../../api/meta/sha256.ts';
-import { listChains } from './iptables-list.ts';
-
-const ip = simple('ip', (host, args) => {
-  const [what = 'addr', verb = '', ...rest] = args.filter((arg) => !arg.startsWith('-') && arg !== 'dev' && arg !== 'name');
-  const os = osOf(host);
-  const machine = host.network.namespace === 'host' ? os : undefined;
-  if (['add', 'del', 'delete', 'set', 'replace'].includes(verb)) {
-    let problem: string | undefined = 'Operation not permitted';
-    if (os !== undefined) problem = 'link'.startsWith(what) ? changeLink(host, verb, rest) : 'Operation not supported';
-    if (problem === undefined) return 0;
-    // busybox's ip (in containers) prefixes its errors with its name; iproute2's (on machines) does not.
-    host.output.error(`${machine === undefined ? 'ip: ' : ''}RTNETLINK answers: ${problem}\n`);
-    return 2;
-  }
-  if ('route'.startsWith(what)) host.output.write(machine === undefined ? podRoutes : machineRoutes(host, machine));
-  else if ('address'.startsWith(what) || 'link'.startsWith(what)) return showDevices(host, machine, rest[0], 'address'.startsWith(what));
-  else {
-    host.output.error(`Object "${what}" is unknown, try "ip help".\n`);
-    return 1;
-  }
-  return 0;
-});
-
-const virtualDevices = '/sys/devices/virtual/net';
-
-/** Adds or deletes a dummy device, which carries no traffic. Returns the error, if any. */
-function changeLink({ disk }: Host, verb: string, [name = '', ...rest]: readonly string[]): string | undefined {
-  if (!/^[\w-]{1,15}$/.test(name)) return 'Invalid argument';
-  const path = `${virtualDevices}/${name}`;
-  const isAdding = verb === 'add' && rest.join(' ') === 'type dummy';
-  if (/^(lo|eth\d)$/.test(name) || !(isAdding || verb.startsWith('del'))) return 'Operation not supported';
-  if (disk.exists(path) === isAdding) return isAdding ? 'File exists' : 'No such device';
-  if (isAdding) disk.write(path, '');
-  else disk.remove(path);
-  return undefined;
-}
-
-const podRoutes = 'default via 169.254.1.1 dev eth0\n169.254.1.1 dev eth0 scope link\n';
-
-function machineRoutes(host: Host, os: OperatingSystem): string {
-  const { address } = host.network;
-  const subnet = address.replace(/\d+$/, '');
-  // Each pod has an interface of its own on the machine's side.
-  const prefix = host.disk.exists('/var/lib/calico/nodename') ? 'cali' : 'veth';
-  const pods = os.podAddresses().map((pod) => `${pod} dev ${prefix}${sha256Hex(pod).slice(0, 11)} scope link`);
-  const own = `${subnet}0/24 dev eth0 proto kernel scope link src ${address}`;
-  return [`default via ${subnet}1 dev eth0`, ...[...os.routes().map(routeText), ...pods].sort(), own, ''].join('\n');
-}
-
-function routeText({ destination, via, owner }: Route): string {
-  const bare = destination.replace(/\/32$/, '');
-  const protocol = owner === 'calico' ? 'bird' : 'static';
-  return via === undefined ? `blackhole ${bare} proto ${protocol}` : `${bare} via ${via} dev eth0 proto ${protocol}`;
-}
-
-type Device = readonly [name: string, state: string, addresses: readonly string[]];
-
-function showDevices(host: Host, machine: OperatingSystem | undefined, only: string | undefined, withAddresses: boolean): number {
-  const up = '<BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc noqueue state UP';
-  const dummy = '<BROADCAST,NOARP> mtu 1500 qdisc noop state DOWN';
-  const own = host.network.addresses.filter((address) => !address.startsWith('127.'));
-  const devices: Device[] = [
-    ['lo', '<LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue state UNKNOWN', ['127.0.0.1/8']],
-    ...own.map((address, index): Device => [`eth${index}`, up, [`${address}/${machine === undefined ? 32 : 24}`]]),
-    ...host.disk.list(virtualDevices).map((path): Device => [path.slice(virtualDevices.length + 1), dummy, []]),
-  ];
-  const virtual = machine === undefined ? [] : clusterIps(rulesOf(machine, 'ipvs'));
-  if (virtual.length > 0) devices.push(['kube-ipvs0', dummy, virtual.map((address) => `${address}/32`)]);
-  if (only !== undefined && !devices.some(([name]) => name === only)) {
-    host.output.error(`Device "${only}" does not exist.\n`);
-    return 1;
-  }
-  for (const [index, [name, state, addresses]] of devices.entries()) {
-    const lines = addresses.map((address) => `    inet ${address} scope ${name === 'lo' ? 'host' : 'global'} ${name}\n`);
-    if ((only ?? name) === name) host.output.write(`${index + 1}: ${name}: ${state}\n${withAddresses ? lines.join('') : ''}`);
-  }
-  return 0;
-}
+import { CalicoChains, type IpSet } from './calico-chains.ts';
+import { ip, podLinks } from './ip.ts';
+import { listChains, listCommands } from './iptables-list.ts';
 
 const rulesOf = (os: OperatingSystem, mode: string): readonly NatService[] =>
   os.nat().flatMap((table) => (table.owner === 'kube-proxy' && table.mode === mode ? table.services : []));
 
 /** A tool for root that only prints. `print` returns the text, or an error. */
-function rulesTool(name: string, print: (os: OperatingSystem, args: readonly string[]) => string | { error: string }): Program {
+function rulesTool(name: string, print: (os: OperatingSystem, args: readonly string[], host: Host) => string | { error: string }): Program {
   return simple(name, (host, args) => {
     const os = osOf(host);
-    const result = os === undefined ? { error: `${name}: Permission denied (you must be root)` } : print(os, args);
+    const result = os === undefined ? { error: `${name}: Permission denied (you must be root)` } : print(os, args, host);
     if (typeof result === 'string') host.output.write(result);
     else host.output.error(`${result.error}\n`);
     return typeof result === 'string' ? 0 : 1;
@@ -99,34 +24,85 @@ function rulesTool(name: string, print: (os: OperatingSystem, args: readonly str
 
 const readOnly = (command: string) => ({ error: `In Terrarium this tool only lists rules: ${command}` });
 
-/** All tables, or only the named one. */
-function iptablesText(os: OperatingSystem, table = ''): string {
-  const mode = os.nat().find(({ owner }) => owner === 'kube-proxy')?.mode;
-  let text = '*filter\nCOMMIT\n*nat\nCOMMIT\n';
-  if (mode === 'ipvs') text = iptablesBesideIpvs();
-  else if (mode === 'iptables' || mode === 'userspace') text = renderRules(mode, rulesOf(os, mode));
-  return text
-    .split(/^(?=\*)/m)
-    .filter((part) => part.startsWith(`*${table}`))
-    .join('');
+const calicoOf = (host: Host, os: OperatingSystem): CalicoChains =>
+  new CalicoChains(
+    podLinks(host, os).filter(({ name }) => name.startsWith('cali')),
+    os.filters(),
+  );
+
+function tablesOf(host: Host, os: OperatingSystem): Tables {
+  const proxy = os.nat().find(({ owner }) => owner === 'kube-proxy');
+  const { filter, nat } = iptablesRules(proxy?.mode, proxy?.services ?? []);
+  return { filter: [...calicoOf(host, os).rules, ...filter], nat };
+}
+
+const isTable = (name: string): name is keyof Tables => name === 'filter' || name === 'nat';
+const noTable = { error: 'Terrarium has only the tables filter and nat.' };
+
+function setsOf(host: Host, os: OperatingSystem): ReadonlyMap<string, IpSet> {
+  const { sets } = calicoOf(host, os);
+  const members = rulesOf(os, 'ipvs').flatMap(({ kind, address, transport }) => (kind ? [] : [address.replace(':', `,${transport}:`)]));
+  return members.length === 0 ? sets : sets.set('KUBE-CLUSTER-IP', { type: 'hash:ip,port', members });
+}
+
+/** One line, or none if the entry has expired. */
+function trackedText({ transport, original, reply, closedMs }: TrackedConnection, nowMs: number): readonly string[] {
+  const isTcp = transport === 'tcp';
+  const [state, lifeSeconds] = closedMs === undefined ? ['ESTABLISHED', 86_400] : ['TIME_WAIT', 120];
+  const seconds = (isTcp ? lifeSeconds : 30) - Math.ceil((nowMs - (closedMs ?? nowMs)) / 1000);
+  const tuples = [original, reply].map(([source, destination]) => {
+    const [from, to] = [splitAddress(source), splitAddress(destination)];
+    return `src=${from.ip} dst=${to.ip} sport=${from.port} dport=${to.port}`;
+  });
+  const text = isTcp ? `tcp      6 ${seconds} ${state} ${tuples.join(' ')} [ASSURED]` : `udp      17 ${seconds} ${tuples.join(' ')}`;
+  return seconds > 0 ? [`${text} mark=0 use=1\n`] : [];
 }
 
 export const routingTools: readonly Program[] = [
   ip,
-  rulesTool('iptables-save', (os, args) => iptablesText(os, getopt(args, 't:').values.get('t'))),
-  rulesTool('iptables', (os, args) => {
+  rulesTool('iptables-save', (os, args, host) => {
+    const table = getopt(args, 't:').values.get('t');
+    if (table === undefined) return saveText(tablesOf(host, os));
+    return isTable(table) ? tableText(table, tablesOf(host, os)[table]) : noTable;
+  }),
+  rulesTool('iptables', (os, args, host) => {
     const { flags, values, operands } = getopt(args, 't:');
     const table = values.get('t') ?? 'filter';
-    if (flags.has('L') || flags.has('list')) {
-      const text = listChains(table, iptablesText(os, table), operands[0], flags.has('line-numbers'));
-      return text || { error: 'iptables: No chain/target/match by that name.' };
-    }
-    if (!flags.has('S')) return readOnly('iptables -t nat -L|-S [CHAIN], or iptables-save');
-    const prefix = ['-A', ...operands, ''].join(' ');
-    return iptablesText(os, table)
-      .split(/^/m)
-      .filter((line) => line.startsWith(prefix))
-      .join('');
+    const isList = flags.has('L') || flags.has('list');
+    if (!isList && !flags.has('S')) return readOnly('iptables -t nat -L|-S [CHAIN], or iptables-save');
+    if (!isTable(table)) return noTable;
+    const saved = tableText(table, tablesOf(host, os)[table]);
+    const text = isList ? listChains(saved, operands[0], flags.has('line-numbers')) : listCommands(saved, operands[0]);
+    return text || { error: 'iptables: No chain/target/match by that name.' };
+  }),
+  rulesTool('ipset', (os, args, host) => {
+    const [verb, only] = args.filter((arg) => arg === '-L' || !arg.startsWith('-'));
+    if (verb !== 'list' && verb !== '-L') return readOnly('ipset list [NAME]');
+    const shown = [...setsOf(host, os)].filter(([name]) => name === (only ?? name));
+    if (only !== undefined && shown.length === 0) return { error: 'ipset: The set with the given name does not exist' };
+    const lines = shown.map(([name, { type, members }]) => [
+      `Name: ${name}`,
+      `Type: ${type}`,
+      `Number of entries: ${members.length}`,
+      'Members:',
+      ...members,
+      '',
+    ]);
+    return lines.map((each) => each.join('\n')).join('\n');
+  }),
+  rulesTool('conntrack', (os, args, host) => {
+    const { flags, values } = getopt(args, 'p:s:d:', ['dport']);
+    if (!flags.has('L') && !flags.has('C')) return readOnly('conntrack -L [-p PROTOCOL] [-s IP] [-d IP] [--dport PORT], or -C');
+    const isWanted = ({ transport, original }: TrackedConnection): boolean => {
+      const { ip: d, port } = splitAddress(original[1]);
+      const facts = { p: transport, s: splitAddress(original[0]).ip, d, dport: String(port) };
+      return Object.entries(facts).every(([option, fact]) => (values.get(option) ?? fact) === fact);
+    };
+    const lines = os
+      .connections()
+      .filter(isWanted)
+      .flatMap((each) => trackedText(each, host.clock.nowMs()));
+    return flags.has('C') ? `${lines.length}\n` : lines.join('');
   }),
   rulesTool('ipvsadm', (os, args) =>
     args.every((arg) => /^(-[Lln]+|--list|--numeric)$/.test(arg)) ? renderRules('ipvs', rulesOf(os, 'ipvs')) : readOnly('ipvsadm -Ln'),
