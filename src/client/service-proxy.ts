@@ -64,13 +64,22 @@ export class ServiceProxy extends ServiceEndpoints {
     this.#errorPage = errorPage;
   }
 
-  /** `service` is `namespace/name`. `remote` (the client) and the returned endpoint are `ip:port`; the latter is `-` if there is none. */
-  *forward(service: string, port: ServiceBackendPort, request: HttpRequest, remote: string): Task<[endpoint: string, HttpResponse]> {
+  /**
+   * `service` is `namespace/name`. `remote` (the client) and the returned endpoint are `ip:port`; the latter is `-` if there is none.
+   * `chosen` replaces the endpoint whose turn it is.
+   */
+  *forward(
+    service: string,
+    port: ServiceBackendPort,
+    request: HttpRequest,
+    remote: string,
+    chosen?: string,
+  ): Task<[endpoint: string, HttpResponse]> {
     const endpoints = this.endpointsOf(service, port);
     const turn = this.#turns.get(service) ?? 0;
-    const endpoint = endpoints[turn % endpoints.length];
+    const endpoint = chosen ?? endpoints[turn % endpoints.length];
     if (endpoint === undefined) return ['-', this.#errorPage(503)];
-    this.#turns.set(service, turn + 1);
+    if (chosen === undefined) this.#turns.set(service, turn + 1);
     const client = new HttpClient(this.#host, endpoint, { family: 'data', timeoutMs: 60_000, dialTimeoutMs: 5000 });
     const address = remote.slice(0, remote.lastIndexOf(':'));
     const forwarded = { 'x-forwarded-for': address, 'x-real-ip': address, 'x-forwarded-host': request.headers['host'] ?? '' };

@@ -16,8 +16,10 @@ metadata: {name: example, namespace: metallb-system}
 describeManifests('published networks', () => {
   it('a request finds its way through an address of MetalLB and an ingress', () => {
     const world = startCluster();
-    applyPublished(world, 'metallb');
+    // The runtime takes the first configuration by name, so Calico's has to go.
+    sh(world, 'laptop', 'kubectl delete ds -n kube-system calico-node; for n in 1 2 3; do ssh w$n-k8s "rm /etc/cni/net.d/*"; done');
     applyPublished(world, 'flannel');
+    applyPublished(world, 'metallb');
     expectAllReady(world, 'metallb-system', 5);
     expectAllReady(world, 'kube-flannel', 4);
     sh(world, 'laptop', `kubectl apply -f - <<'EOF'\n${pool}EOF\n`);
@@ -29,6 +31,8 @@ describeManifests('published networks', () => {
     expect(sh(world, 'laptop', 'curl -s -H "Host: hello.example" http://192.168.1.240/')).toMatch(
       /^Hello, world!\nVersion: 1.0.0\nHostname: web-/,
     );
+    const node = sh(world, 'laptop', 'ssh $(kubectl get pods -l app=web -o jsonpath={..nodeName}) "ip route; ip addr"');
+    expect(node).toMatch(/via 10\.244\.0\.0 dev flannel\.1 onlink[^]* dev cni0 [^]*: flannel\.1: [^]*master cni0/);
     expect(sh(world, 'laptop', 'curl -si http://192.168.1.240/ | head -n 1')).toContain('404 Not Found');
     // A secret that comes after the controller has started serves its host, and only that one.
     const secure = 'curl -sS --resolve safe.example:443:192.168.1.240 https://safe.example/';
@@ -55,10 +59,22 @@ describeManifests('published networks', () => {
     annotate('next', 'canary-by-header=Try');
     expect(visit()).toContain('Version: 1.0.0');
     expect(visit('-H "Try: always"')).toContain('Version: 2.0.0');
+    expect(sh(world, 'laptop', 'kubectl logs -n ingress-nginx deploy/ingress-nginx-controller --tail=1')).toContain(
+      '[default-web-8080] [default-next-8080]',
+    );
+    const podsSeen = (flags: string) => new Set([1, 2, 3, 4].map(() => visit(flags))).size;
+    sh(world, 'laptop', 'kubectl scale deploy web --replicas=2; sleep 15');
+    annotate('web', 'affinity=cookie');
+    expect([podsSeen(''), podsSeen('-b jar -c jar')]).toEqual([2, 1]);
+    annotate('web', 'auth-type=basic nginx.ingress.kubernetes.io/auth-secret=users');
+    expect(visit()).toContain('503 Service');
+    sh(world, 'laptop', 'htpasswd -bc auth foo bar && kubectl create secret generic users --from-file=auth');
+    expect(visit('-u foo:wrong')).toContain('401 Authorization Required');
+    expect(visit('-u foo:bar')).toContain('Version: 1.0.0');
     annotate('web', 'whitelist-source-range=10.9.9.0/24');
     expect(visit()).toContain('403 Forbidden');
-    annotate('web', 'auth-type=basic');
-    expect(sh(world, 'laptop', 'sleep 2; kubectl describe ingress web')).toMatch(/NotSimulated.*ignores nginx\S+auth-type/);
+    annotate('web', 'limit-rps=5');
+    expect(sh(world, 'laptop', 'sleep 2; kubectl describe ingress web')).toMatch(/NotSimulated.*ignores nginx\S+limit-rps/);
     const allow = (range: string) =>
       sh(
         world,

@@ -2,6 +2,7 @@
 // clash.
 import type { Secret } from '../../api/generated/core-v1.ts';
 import type { Ingress, IngressClass, IngressLoadBalancerIngress } from '../../api/generated/networking-v1.ts';
+import { definedFields } from '../../api/meta/defined-fields.ts';
 import { formatTime } from '../../api/meta/time.ts';
 import { isRequestError } from '../../client/api-error.ts';
 import type { ApiClient } from '../../client/contract.ts';
@@ -17,10 +18,20 @@ import { splitAddress } from '../../kernel/network/cidr.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { HttpRequest, HttpResponse } from '../../wire/http.ts';
 import { serveHttp, type ServeOptions } from '../../wire/http-server.ts';
+import { formatBody } from '../../wire/http-text.ts';
 import { coversName, loadKeyPair } from '../../wire/tls-handshake.ts';
 import type { KeyPair } from '../../wire/tls.ts';
 import { imageProgram } from '../images/image-content.ts';
-import { admitsClient, annotation, choosesCanary, findIgnored } from './annotations.ts';
+import {
+  admitsClient,
+  annotation,
+  checkPassword,
+  choosesCanary,
+  findIgnored,
+  findSticky,
+  readAccount,
+  startSession,
+} from './annotations.ts';
 import { computeRoutes, findCanary, findClash, findRoute, matchesHost, rewritePath, type Route } from './routes.ts';
 import { issueDefaultCertificate, keyPairOf, queryText, ServiceProxy } from '../../client/service-proxy.ts';
 
@@ -28,8 +39,10 @@ const legacyClass = 'kubernetes.io/ingress.class';
 
 const reasons = {
   308: 'Permanent Redirect',
+  401: 'Authorization Required',
   403: 'Forbidden',
   404: 'Not Found',
+  500: 'Internal Server Error',
   502: 'Bad Gateway',
   503: 'Service Temporarily Unavailable',
   504: 'Gateway Time-out',
@@ -43,6 +56,21 @@ function errorPage(status: keyof typeof reasons, headers: HttpResponse['headers'
     headers: { 'content-type': 'text/html', ...headers },
     body: `<html>\n<head><title>${title}</title></head>\n${body}\n</html>\n`,
   };
+}
+
+interface Answer {
+  readonly response: HttpResponse;
+  /** The pod that was asked. */
+  readonly upstream?: string;
+  readonly canary?: Route | undefined;
+}
+
+const targetOf = ({ namespace, backend: { service } }: Route) => [`${namespace}/${service?.name}`, service?.port ?? {}] as const;
+
+/** `default-web-80` */
+function upstreamName(route: Route | undefined): string | undefined {
+  const service = route?.backend.service;
+  return service === undefined ? undefined : `${route?.namespace}-${service.name}-${service.port?.name ?? service.port?.number}`;
 }
 
 class Controller {
@@ -152,28 +180,55 @@ class Controller {
     const name = request.headers['host'] ?? '';
     const route = findRoute(this.#routes, name, request.path);
     const startedMs = this.#host.clock.nowMs();
-    const [upstream, response] = route === undefined ? ['-', errorPage(404)] : yield* this.#ask(route, request, remote, scheme);
+    const refusal = route === undefined ? errorPage(404) : this.#refuse(route, request, remote, scheme);
+    const {
+      response,
+      upstream = '-',
+      canary,
+    }: Answer = refusal === undefined ? yield* this.#ask(route as Route, request, remote, scheme) : { response: refusal };
     const tookS = ((this.#host.clock.nowMs() - startedMs) / 1000).toFixed(3);
-    const client = remote.slice(0, remote.lastIndexOf(':'));
+    const user = readAccount(request.headers)?.[0] ?? '-';
+    // As in the real log, a canary's requests name the main backend first and the canary second.
     this.#host.output.write(
-      `${client} - - [${formatTime(this.#host.clock.wallMs())}] "${request.method} ${request.path} ` +
-        `HTTP/1.1" ${response.status} 0 "-" "${request.headers['user-agent'] ?? '-'}" 0 ${tookS} ` +
-        `[${route?.namespace ?? ''}-${route?.backend.service?.name ?? ''}] [] ${upstream}\n`,
+      `${splitAddress(remote).ip} - ${user} [${formatTime(this.#host.clock.wallMs())}] "${request.method} ${request.path} ` +
+        `HTTP/1.1" ${response.status} ${formatBody(response.body).length} "-" "${request.headers['user-agent'] ?? '-'}" 0 ${tookS} ` +
+        `[${upstreamName(route) ?? 'upstream-default-backend'}] [${upstreamName(canary) ?? ''}] ${upstream}\n`,
     );
     return response;
   }
 
-  *#ask(route: Route, request: HttpRequest, remote: string, scheme: string): Task<readonly [upstream: string, response: HttpResponse]> {
+  /** nginx's own answer, if the request may not go on to a pod. */
+  #refuse({ annotations, namespace }: Route, request: HttpRequest, remote: string, scheme: string): HttpResponse | undefined {
     const name = (request.headers['host'] ?? '').replace(/:\d+$/, '');
-    const wantsHttps = this.#secretsFor(name).length > 0 && annotation(route.annotations, 'ssl-redirect') !== 'false';
-    if (scheme === 'http' && wantsHttps) return ['-', errorPage(308, { location: `https://${name}${request.path}${queryText(request)}` })];
-    if (!admitsClient(route.annotations, splitAddress(remote).ip)) return ['-', errorPage(403)];
-    const canary = findCanary(this.#routes ?? [], route);
-    const isChosen = canary !== undefined && choosesCanary(canary.annotations, request.headers, (below) => this.#host.random.below(below));
-    const { namespace, backend } = isChosen ? canary : route;
-    const { service } = backend;
-    const changed = { ...request, path: rewritePath(route, request.path), headers: { ...request.headers, 'x-forwarded-proto': scheme } };
-    return yield* this.#proxy.forward(`${namespace}/${service?.name}`, service?.port ?? {}, changed, remote);
+    const wantsHttps =
+      annotation(annotations, 'force-ssl-redirect') === 'true' ||
+      (this.#secretsFor(name).length > 0 && annotation(annotations, 'ssl-redirect') !== 'false');
+    if (scheme === 'http' && wantsHttps) return errorPage(308, { location: `https://${name}${request.path}${queryText(request)}` });
+    if (!admitsClient(annotations, splitAddress(remote).ip)) return errorPage(403);
+    if (annotation(annotations, 'auth-type') === undefined) return undefined;
+    const secret = (annotation(annotations, 'auth-secret') ?? '').replace(`${namespace}/`, '');
+    const status = checkPassword(annotations, this.#secrets.get(`${namespace}/${secret}`)?.data, request.headers);
+    if (status === 500) this.#host.output.error(`Terrarium checks only $apr1$, {SHA} and {PLAIN} passwords in the secret ${secret}\n`);
+    if (status === 401) return errorPage(401, { 'www-authenticate': `Basic realm="${annotation(annotations, 'auth-realm') ?? ''}"` });
+    return status === undefined ? undefined : errorPage(status);
+  }
+
+  *#ask(route: Route, request: HttpRequest, remote: string, scheme: string): Task<Answer> {
+    const { headers } = request;
+    const stickyIn = (each: Route): string | undefined =>
+      findSticky(route.annotations, headers, this.#proxy.endpointsOf(...targetOf(each)));
+    const candidate = findCanary(this.#routes ?? [], route);
+    // A session stays with its pod, whether that is a canary or not.
+    const isCanary =
+      candidate !== undefined &&
+      stickyIn(route) === undefined &&
+      (stickyIn(candidate) !== undefined || choosesCanary(candidate.annotations, headers, (below) => this.#host.random.below(below)));
+    const canary = isCanary ? candidate : undefined;
+    const sticky = stickyIn(canary ?? route);
+    const changed = { ...request, path: rewritePath(route, request.path), headers: { ...headers, 'x-forwarded-proto': scheme } };
+    const [upstream, response] = yield* this.#proxy.forward(...targetOf(canary ?? route), changed, remote, sticky);
+    const cookie = sticky === undefined && upstream !== '-' ? startSession(route.annotations, route.path, upstream) : undefined;
+    return { upstream, canary, response: { ...response, headers: { ...response.headers, ...definedFields({ 'set-cookie': cookie }) } } };
   }
 
   *#review({ body }: HttpRequest): Task<HttpResponse> {

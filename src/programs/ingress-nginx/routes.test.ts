@@ -58,3 +58,10 @@ it('rewrites paths, and refuses a route that another ingress has', () => {
   );
   expect(findClash(all[0] as Ingress, all)).toBeUndefined();
 });
+
+it("keeps a host's requests from the rules of other hosts, and gives the rest to its default backend", () => {
+  const narrow = ingress('dddd', 'docs.example', [['/v1', 'docs']]);
+  const serviceFor = (own: Ingress) => findRoute(computeRoutes([...all, own]), 'docs.example', '/v2')?.backend.service?.name;
+  expect(serviceFor(narrow)).toBeUndefined();
+  expect(serviceFor({ ...narrow, spec: { ...narrow.spec, defaultBackend: { service: { name: 'rest' } } } })).toBe('rest');
+});

@@ -12,6 +12,8 @@ export interface Route {
   readonly path: string;
   readonly pathType: string;
   readonly backend: IngressBackend;
+  /** From `spec.defaultBackend`: it gets what no path of its host matches. */
+  readonly isDefault?: boolean;
   readonly annotations: Readonly<Record<string, string>>;
 }
 
@@ -31,7 +33,11 @@ export function computeRoutes(ingresses: readonly Ingress[]): readonly Route[] {
       annotations,
     });
     const { defaultBackend, rules = [] } = ingress.spec;
-    const fallback = defaultBackend === undefined ? [] : [route('', { path: '/', pathType: 'Prefix', backend: defaultBackend })];
+    const hosts = [...new Set(['', ...rules.map((rule) => rule.host ?? '')])];
+    const fallback =
+      defaultBackend === undefined
+        ? []
+        : hosts.map((host) => ({ ...route(host, { path: '/', pathType: 'Prefix', backend: defaultBackend }), isDefault: true }));
     return [...rules.flatMap((rule) => (rule.http?.paths ?? []).map((path) => route(rule.host ?? '', path))), ...fallback];
   });
 }
@@ -50,16 +56,15 @@ function matchesPath({ path, pathType, annotations }: Route, asked: string): boo
   return asked === path || asked.startsWith(folder) || `${asked}/` === folder;
 }
 
-/** The named host before a wildcard before any; then the longest path; an exact one first. */
+/** The named host before a wildcard before any. Only that host's paths count: the longest, and an exact one first. */
 export function findRoute(routes: readonly Route[], host: string, path: string): Route | undefined {
   const name = host.replace(/:\d+$/, '');
-  const rank = (route: Route): number => {
-    const ofHost = hostRank(route);
-    return ofHost * 1e6 + route.path.length * 2 + (route.pathType === 'Exact' ? 1 : 0);
-  };
+  const rank = ({ path: own, pathType, isDefault }: Route): number => (isDefault ? 0 : own.length * 2 + (pathType === 'Exact' ? 1 : 0));
+  const candidates = routes.filter((each) => !isCanary(each) && matchesHost(each.host, name));
+  const ofHost = Math.max(...candidates.map(hostRank));
   let best: Route | undefined;
-  for (const route of routes.filter((each) => !isCanary(each)))
-    if (matchesHost(route.host, name) && matchesPath(route, path) && (best === undefined || rank(route) > rank(best))) best = route;
+  for (const route of candidates)
+    if (hostRank(route) === ofHost && matchesPath(route, path) && (best === undefined || rank(route) > rank(best))) best = route;
   return best;
 }
 
@@ -86,7 +91,9 @@ export function findClash(ingress: Ingress, others: readonly Ingress[]): string 
     others.filter(({ metadata }) => metadata.name !== ingress.metadata.name || metadata.namespace !== ingress.metadata.namespace),
   );
   for (const route of mine) {
-    const clash = theirs.find((each) => isSamePlace(each, route) && isCanary(each) === isCanary(route));
+    const clash = theirs.find(
+      (each) => !each.isDefault && !route.isDefault && isSamePlace(each, route) && isCanary(each) === isCanary(route),
+    );
     if (clash !== undefined && route.host !== '')
       return `host "${route.host}" and path "${route.path}" is already defined in ingress ${clash.ingress}`;
   }

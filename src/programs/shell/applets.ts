@@ -6,6 +6,7 @@ import { fileTools } from './coreutils/file-tools.ts';
 import { compareTools } from './coreutils/compare-tools.ts';
 import { df, du } from './coreutils/df.ts';
 import { crictl } from './coreutils/crictl.ts';
+import { htpasswd } from './coreutils/htpasswd.ts';
 import { journalctl } from './coreutils/journalctl.ts';
 import { networkTools } from './coreutils/network-tools.ts';
 import { socketTools } from './coreutils/socket-tools.ts';
@@ -39,6 +40,7 @@ export const coreutils: readonly Program[] = [
   ...routingTools,
   crictl,
   journalctl,
+  htpasswd,
   openssl,
   scp,
   ssh,

@@ -1,4 +1,5 @@
 // curl and wget.
+import { encodeBase64 } from '../../../api/meta/base64.ts';
 import type { Host } from '../../../kernel/host.ts';
 import { NetworkError } from '../../../kernel/network/network-error.ts';
 import type { Task } from '../../../kernel/task.ts';
@@ -8,6 +9,7 @@ import { formatBody, formatReason, formatResponseHead } from '../../../wire/http
 import type { HttpRequest, HttpResponse } from '../../../wire/http.ts';
 import { absolutePath, readFileText } from '../files.ts';
 import { applet, getopt } from './applet.ts';
+import { cookiesFor, saveCookies } from './curl-cookies.ts';
 import { CurlError, curlIdentity } from './curl-tls.ts';
 import type { TlsIdentity } from '../../../wire/tls.ts';
 
@@ -111,6 +113,9 @@ export const curl = applet('curl', function* (host, args) {
     '--max-time': '-m',
     '--write-out': '-w',
     '--user-agent': '-A',
+    '--user': '-u',
+    '--cookie': '-b',
+    '--cookie-jar': '-c',
   };
   // The curl image's entry point takes both `curl -s x` and `-s x`.
   const { flags, values, operands } = curlOptions((args[0] === 'curl' ? args.slice(1) : args).map((arg) => long[arg] ?? arg));
@@ -124,9 +129,14 @@ export const curl = applet('curl', function* (host, args) {
     host.output.error('curl: (3) URL using bad/illegal format or missing URL\n');
     return 3;
   }
-  const headers: Record<string, string> = { 'user-agent': 'curl/8.16.0', accept: '*/*' };
+  const headers: Record<string, string> = { 'user-agent': values.get('A')?.[0] ?? 'curl/8.16.0', accept: '*/*' };
+  const account = values.get('u')?.[0] ?? /^(?:https?:\/\/)?([^@/]+)@/.exec(target)?.[1];
+  if (account !== undefined) headers['authorization'] = `Basic ${encodeBase64(account)}`;
   for (const header of values.get('H') ?? [])
     headers[header.slice(0, header.indexOf(':')).trim().toLowerCase()] = header.slice(header.indexOf(':') + 1).trim();
+  const domain = headers['host']?.replace(/:\d+$/, '') ?? url.host;
+  const cookies = cookiesFor(host, values.get('b')?.[0], domain);
+  if (cookies !== '') headers['cookie'] ??= cookies;
   const data = values.get('d')?.join('&');
   const body = data?.startsWith('@') === true ? (readFileText(host.disk, absolutePath(host, data.slice(1))) ?? '') : data;
   const bodyMethod = body === undefined ? 'GET' : 'POST';
@@ -171,6 +181,7 @@ export const curl = applet('curl', function* (host, args) {
     url = parseUrl(location.startsWith('/') ? `${url.secure ? 'https' : 'http'}://${url.host}:${url.port}${location}` : location) ?? url;
   }
   const { response } = fetched;
+  for (const jar of values.get('c') ?? []) saveCookies(host, jar, values.get('b')?.[0], domain, response.headers['set-cookie']);
   const head = formatResponseHead(response);
   if (flags.has('v'))
     host.output.error(
@@ -209,7 +220,7 @@ function curlOptions(args: readonly string[]): { flags: Set<string>; values: Map
   const flags = new Set<string>();
   const values = new Map<string, string[]>();
   const operands: string[] = [];
-  const withValue = 'XHdomwAubTe';
+  const withValue = 'XHdomwAubcTe';
   const put = (name: string, value: string): void => {
     values.set(name, [...(values.get(name) ?? []), value]);
   };
