@@ -66,6 +66,9 @@ it.each([
   expect(statusOf(start({ ...container, resources: { limits: { memory: '100Mi' } } }))).toBe('0/1 OOMKilled'),
 );
 
+it("nginx's entry point runs the pod's arguments", () =>
+  expect(sh(`kubectl logs ${start({ image: 'nginx', args: ['/bin/sh', '-c', 'echo mine; sleep 999'] })}`)).toBe('mine\n'));
+
 it('a container starts in its workingDir, and a volume in memory gets full', () => {
   const container = { image: 'busybox', args: ['sleep', '999'], workingDir: '/m', volumeMounts: [{ name: 'm', mountPath: '/m' }] };
   const pod = start(container, [{ name: 'm', emptyDir: { medium: 'Memory', sizeLimit: '10Mi' } }]);
