@@ -24,7 +24,7 @@ export interface Network {
   readonly address: string;
   readonly addresses: readonly string[];
   /** For showing: the address of the bridge that this namespace is plugged into, with the subnet's length, e.g. `10.244.1.1/24`. */
-  readonly gateway: string | undefined;
+  readonly gateway?: string | undefined;
   /**
    * Opens a port in this namespace. `address` is `:port` (all addresses), `ip:port`, or `unix:/path` (this machine only).
    * Throws NetworkError EADDRINUSE when taken.

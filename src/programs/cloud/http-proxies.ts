@@ -45,10 +45,11 @@ export class HttpProxies {
 
   configure(balancers: readonly HttpBalancer[]): void {
     this.balancers = balancers;
-    const wanted = balancers.flatMap(({ address, config }) => [
-      ...(config.allowsHttp ? [`${address}:80`] : []),
-      ...(config.certificates.length > 0 ? [`${address}:443`] : []),
-    ]);
+    const wanted: string[] = [];
+    for (const { address, config } of balancers) {
+      if (config.allowsHttp) wanted.push(`${address}:80`);
+      if (config.certificates.length > 0) wanted.push(`${address}:443`);
+    }
     for (const [front, listener] of this.listeners) {
       if (wanted.includes(front)) continue;
       listener.close();

@@ -51,7 +51,7 @@ export function readAccount(headers: HttpRequest['headers']): readonly [user: st
   return user === undefined ? undefined : [user, password];
 }
 
-/** `data` is that of the auth-secret. Returns nginx's status for a refusal: 503 if the secret is unusable, 500 for an unknown hash format. */
+/** `data` is that of the auth-secret. Returns nginx's status for a refusal: 503 for an unusable secret, 500 for an unknown hash. */
 export function checkPassword(
   annotations: Annotations,
   data: Annotations | undefined,
