@@ -40,6 +40,8 @@ test('the inspector shows the work of a frozen controller and acts on workloads,
   await item('Compare clouds').click();
   await page.getByRole('button', { name: 'Start this cluster' }).first().click();
   await expect(page.locator('[data-closed-box]')).toHaveCount(3);
+  await terrarium.machine('load-balancer').click();
+  await expect(page.locator('[data-health] [data-open="false"]')).toHaveCount(3);
 });
 
 test('a node of a large cluster is a cell that can be inspected and powered off @long', async ({ terrarium }, info) => {

@@ -114,6 +114,11 @@ describe('AKS', () => {
     until('kubectl get pods', /1\/1 +Running/);
     expect(sh('kubectl exec deploy/db -- cat /data/row')).toBe('kept\n');
     // The load balancer has stopped sending to the dead node.
+    expect(world.view('cloud-lb', 'cloud-load-balancer', 'backends')).toMatchObject([
+      { healthy: false },
+      { healthy: true },
+      { healthy: true },
+    ]);
     for (let request = 0; request < 10; request++) expect(sh('curl -s -m 1 203.0.113.10')).toContain('Welcome');
   });
 

@@ -38,7 +38,7 @@ class Balancers {
 
   constructor(private readonly host: PrivilegedHost) {
     this.proxies = new HttpProxies(host, this.healthy);
-    host.trace.expose('targets', () => [...this.checks.keys()].map((address) => ({ address, healthy: this.healthy.has(address) })));
+    host.trace.expose('backends', () => this.targets().map((each) => ({ ...each, healthy: this.healthy.has(each.address) })));
   }
 
   *refresh(cloud: CloudClient): Task<void> {
@@ -46,12 +46,7 @@ class Balancers {
     for (const { address } of [...this.state.loadBalancers, ...this.state.httpBalancers]) this.host.network.withdraw(address);
     for (const { address } of [...next.loadBalancers, ...next.httpBalancers]) this.host.network.announce(address);
     this.state = next;
-    const targets = new Set([
-      ...next.loadBalancers.flatMap((each) => this.nodesOf(each).map((ip) => checkOf(each, ip))),
-      ...next.httpBalancers
-        .flatMap(({ config }) => config.backends)
-        .flatMap(({ endpoints, healthPath }) => endpoints.map((each) => each + healthPath)),
-    ]);
+    const targets = new Set(this.targets().map(({ address }) => address));
     this.proxies.configure(next.httpBalancers);
     for (const [target, check] of this.checks) {
       if (targets.has(target)) continue;
@@ -63,6 +58,17 @@ class Balancers {
     this.writeRules();
     const healthy = [...this.healthy];
     if (!sameJson(healthy, next.healthy)) yield* cloud.call('ReportHealth', { healthy });
+  }
+
+  /** The health checks of all load balancers. `front` is a load balancer's own address. */
+  private targets(): readonly { readonly front: string; readonly address: string }[] {
+    const ofNodes = this.state.loadBalancers.flatMap((each) =>
+      this.nodesOf(each).map((ip) => ({ front: each.address, address: checkOf(each, ip) })),
+    );
+    const ofPods = this.state.httpBalancers.flatMap(({ address: front, config }) =>
+      config.backends.flatMap(({ endpoints, healthPath }) => endpoints.map((each) => ({ front, address: each + healthPath }))),
+    );
+    return [...ofNodes, ...ofPods];
   }
 
   private nodesOf({ instances }: CloudLoadBalancer): readonly string[] {

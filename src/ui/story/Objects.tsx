@@ -12,7 +12,7 @@ export function Objects({ limit }: { readonly limit: number }) {
   const selected = useView((view) => view.selected);
   const own = [...objects.values()].filter(
     ({ kind, selector, owner, namespace }) =>
-      (selector !== null || otherKinds.has(kind)) && owner === null && !namespace.endsWith('-system'),
+      (selector !== null || otherKinds.has(kind)) && owner === null && !/-system$|^gke-managed-/.test(namespace),
   );
   return (
     <div className={css.objects}>

@@ -11,8 +11,15 @@ import type { PodRecord } from '../../../scene/records.ts';
 import { DialogTabs } from '../../design/DialogTabs.tsx';
 import { Choice } from '../../design/Field.tsx';
 import { Gaps } from './Gaps.tsx';
+import { HealthChecks } from './HealthChecks.tsx';
+import { cloudBalancer } from '../../canvas/looks.ts';
 
-type DetailTab = 'why' | 'yaml' | 'events' | 'logs' | 'raft' | 'keys' | 'decisions' | 'rules' | 'way' | 'gaps';
+type DetailTab = 'why' | 'yaml' | 'events' | 'logs' | 'raft' | 'keys' | 'decisions' | 'rules' | 'way' | 'gaps' | 'health';
+
+const balancerPrograms = new Map([
+  ['load-balancer', 'load-balancer'],
+  [cloudBalancer, 'cloud-load-balancer'],
+]);
 
 export function Details({ thing }: { readonly thing: string }) {
   const { t } = useTranslation('panels');
@@ -71,6 +78,8 @@ function useTabs(thing: string): readonly TabContent[] {
       { id: 'events', content: <Events kind={object.kind} namespace={object.namespace} name={object.name} /> },
       why,
     ];
+  const balancer = table === 'machine' ? balancerPrograms.get(machine) : undefined;
+  if (balancer !== undefined) return [{ id: 'health', content: <HealthChecks machine={machine} process={balancer} /> }, why, way];
   return table === 'machine' ? [why, way] : [];
 }
 

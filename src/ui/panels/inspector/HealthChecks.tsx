@@ -1,0 +1,33 @@
+// Shows a load balancer's health checks: what it asks, and who gets traffic.
+import { useTranslation } from 'react-i18next';
+import panels from '../panels.module.css';
+import { useAnswer } from './ask.ts';
+import css from './inspector.module.css';
+
+interface Backend {
+  readonly address: string;
+  readonly healthy: boolean;
+  /** The public address, if the machine holds several load balancers. */
+  readonly front?: string;
+}
+
+export function HealthChecks({ machine, process }: { readonly machine: string; readonly process: string }) {
+  const { t } = useTranslation('about', { keyPrefix: 'health' });
+  const backends = useAnswer<readonly Backend[] | null>({ query: 'view', machine, process, view: 'backends' }) ?? [];
+  if (backends.length === 0) return <p className={panels.soft}>{t('none')}</p>;
+  return [...new Set(backends.map(({ front }) => front))].map((front) => (
+    <table key={front ?? ''} className={css.gaps} data-health>
+      <caption className={panels.soft}>{front === undefined ? t('about') : t('aboutAddress', { front })}</caption>
+      <tbody>
+        {backends
+          .filter((each) => each.front === front)
+          .map(({ address, healthy }) => (
+            <tr key={address} data-open={!healthy}>
+              <td>{address}</td>
+              <td>{t(healthy ? 'passes' : 'fails')}</td>
+            </tr>
+          ))}
+      </tbody>
+    </table>
+  ));
+}
