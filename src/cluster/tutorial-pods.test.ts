@@ -66,13 +66,16 @@ it.each([
   expect(statusOf(start({ ...container, resources: { limits: { memory: '100Mi' } } }))).toBe('0/1 OOMKilled'),
 );
 
+it("nginx's entry point runs the pod's arguments", () =>
+  expect(sh(`kubectl logs ${start({ image: 'nginx', args: ['/bin/sh', '-c', 'echo mine; sleep 999'] })}`)).toBe('mine\n'));
+
 it('a container starts in its workingDir, and a volume in memory gets full', () => {
   const container = { image: 'busybox', args: ['sleep', '999'], workingDir: '/m', volumeMounts: [{ name: 'm', mountPath: '/m' }] };
   const pod = start(container, [{ name: 'm', emptyDir: { medium: 'Memory', sizeLimit: '10Mi' } }]);
   const write = (file: string) => ask(`kubectl exec ${pod} -- dd if=/dev/zero of=${file} bs=1M count=6`);
   expect(write('a')).toContain('6+0 records out');
   expect(write('b')).toContain('No space left on device');
-  expect(sh(`kubectl exec ${pod} -- du -sh /m`)).toBe('6.0M\t/m\n');
+  expect(sh(`kubectl exec ${pod} -- du -sh /m`)).toBe('10.0M\t/m\n');
 });
 
 it('Redis reports its configuration in bytes', () => {

@@ -114,7 +114,25 @@ describe('AKS', () => {
     until('kubectl get pods', /1\/1 +Running/);
     expect(sh('kubectl exec deploy/db -- cat /data/row')).toBe('kept\n');
     // The load balancer has stopped sending to the dead node.
+    expect(world.view('cloud-lb', 'cloud-load-balancer', 'backends')).toMatchObject([
+      { healthy: false },
+      { healthy: true },
+      { healthy: true },
+    ]);
     for (let request = 0; request < 10; request++) expect(sh('curl -s -m 1 203.0.113.10')).toContain('Welcome');
+  });
+
+  it('grows a full disk under its running pod', () => {
+    const { sh, ask, until } = on('aks');
+    expect(ask('kubectl exec deploy/db -- fallocate -l 2G /data/big')).toContain('No space left on device');
+    expect(sh('kubectl exec deploy/db -- df -h /data')).toMatch(/\/dev\/sdb +1.0G .* 100% \/data/);
+    sh(`kubectl patch pvc data -p '{"spec":{"resources":{"requests":{"storage":"3Gi"}}}}'`);
+    until('kubectl describe pvc data', /Capacity: +1Gi[^]*FileSystemResizePending/, 15);
+    expect(sh('kubectl get pv; az disk list')).toMatch(/ 3Gi [^]* 3 /);
+    const done = until('kubectl describe pvc data', /ExternalExpanding[^]*Resizing[^]*ResizeRequired[^]*ResizeSuccessful/);
+    expect(done).toMatch(/Capacity: +3Gi/);
+    expect(done).not.toContain('Conditions');
+    expect(sh('kubectl exec deploy/db -- sh -c "fallocate -l 2G /data/big; df -h /data"')).toMatch(/ 3.0G +2.0G /);
   });
 
   it('removes the Node of a deleted instance, and replaces the instance', () => {
@@ -133,6 +151,40 @@ describe('GKE', () => {
       ...['konnectivity-agent-autoscaler 1/1 x1', 'kube-dns 4/4 x2', 'kube-dns-autoscaler 1/1 x1', 'kube-proxy 1/1 x3'],
       ...['l7-default-backend 1/1 x1', 'metrics-server-v1.36.0 1/1 x1', 'node-local-dns 2/2 x3', 'pdcsi-node 3/3 x3'],
     ]);
+  });
+
+  it('gives an Ingress without a class an HTTP load balancer, which asks only pods that pass its health check', () => {
+    const { sh, ask, until } = on('gke');
+    sh('kubectl create ingress site --rule="site.example/app*=app:8080,tls=site" --rule="site.example/sick=sick:80"');
+    sh('kubectl create ingress other --class=nginx --rule="/*=app:8080"');
+    until('kubectl describe ingress site', /Translation failed: invalid ingress spec: could not find service "default\/app"/);
+    sh('openssl req -x509 -keyout k -out c -subj /CN=site.example; kubectl create secret tls site --key=k --cert=c');
+    sh('kubectl create deploy app --image=gcr.io/google-samples/hello-app:1.0; kubectl expose deploy app --port=8080');
+    sh('kubectl run sick --image=nginx --port=80 --expose; kubectl wait --for=condition=Ready pod/sick');
+    sh('kubectl exec sick -- sh -c "cd /usr/share/nginx/html; echo up > sick; rm index.html"');
+    until('kubectl get ingress site -o yaml', /backend-80-\w+":"HEALTHY".*app-8080-\w+":"HEALTHY".*"UNHEALTHY"/);
+    expect(sh('kubectl describe ingress site')).toContain('IP is now 203.0.113.100');
+    expect(sh('kubectl get ingress --no-headers')).toMatch(/^other +nginx +\* +80 .*\nsite +<none> +\S+ +203.0.113.100 /);
+    const get = (path: string): string =>
+      ask(`curl -s -m 2 --cacert c --resolve site.example:443:203.0.113.100 https://site.example${path}`);
+    expect(get('/app/x')).toContain('Hello, world!');
+    expect(get('/apple')).toContain('response 404 (backend NotFound)');
+    expect(get('/sick')).toContain('502 Server Error');
+    expect(ask('curl -s 203.0.113.100/app')).toContain('response 404');
+    sh('kubectl delete ingress --all; kubectl delete deploy/app pod/sick; sleep 3');
+    expect(ask('curl -m 2 203.0.113.100')).toContain('timed out');
+  });
+
+  it('admits only the source ranges of a LoadBalancer Service, and drops its address with the type', () => {
+    const { sh, until } = on('gke');
+    sh('kubectl create deploy lb --image=nginx; kubectl expose deploy lb --port=80 --type=LoadBalancer');
+    const change = (spec: object): string => sh(`kubectl patch svc lb -p '${JSON.stringify({ spec })}'`);
+    change({ loadBalancerSourceRanges: ['192.168.1.0/24'] });
+    until('curl -m 1 203.0.113.10', /Welcome/);
+    change({ loadBalancerSourceRanges: ['9.9.9.0/24'] });
+    until('curl -m 1 203.0.113.10', /timed out/);
+    change({ type: 'ClusterIP', loadBalancerSourceRanges: null });
+    expect(sh('kubectl get svc lb -o jsonpath={.status}; kubectl delete deploy lb >/dev/null')).toBe('{"loadBalancer":{}}');
   });
 
   it('adds a node for a pending pod and later removes one, with a master down', () => {

@@ -25,7 +25,9 @@ export const ebsAddon = 'aws-ebs-csi-driver';
 /** Slow actions wait first and then take effect in one step, so concurrent calls cannot interleave. */
 const durationsMs: Partial<Record<CloudAction, number>> = {
   EnsureLoadBalancer: 8000,
+  CreateHttpBalancer: 25_000,
   CreateDisk: 3000,
+  ResizeDisk: 4000,
   AttachDisk: 4000,
   DetachDisk: 6000,
 };
@@ -175,9 +177,36 @@ class Account {
     this.save({ loadBalancers: without(this.state.loadBalancers, name) });
   }
 
+  CreateHttpBalancer({ name }: Named): void {
+    const { httpBalancers } = this.state;
+    if (httpBalancers.some(({ config }) => config.name === name)) return;
+    const pool = Array.from({ length: 50 }, (_, index) => `203.0.113.${100 + index}`);
+    const address = pool.find((free) => httpBalancers.every((each) => each.address !== free));
+    if (address === undefined) throw new CloudError(`the quota of ${pool.length} load balancers is exceeded`);
+    const config = { name, rules: [], defaultBackend: '', backends: [], allowsHttp: false, certificates: [] };
+    this.save({ httpBalancers: [...httpBalancers, { address, config }] });
+  }
+
+  UpdateHttpBalancer(config: CloudRequest<'UpdateHttpBalancer'>): void {
+    this.save({ httpBalancers: this.state.httpBalancers.map((each) => (each.config.name === config.name ? { ...each, config } : each)) });
+  }
+
+  DeleteHttpBalancer({ name }: Named): void {
+    this.save({ httpBalancers: this.state.httpBalancers.filter(({ config }) => config.name !== name) });
+  }
+
+  ReportHealth({ healthy }: CloudRequest<'ReportHealth'>): void {
+    this.save({ healthy });
+  }
+
   CreateDisk(disk: CloudRequest<'CreateDisk'>): void {
     if (!this.provider.zones.includes(disk.zone)) throw new CloudError(`zone "${disk.zone}" does not exist`);
     if (!this.state.disks.some(({ name }) => name === disk.name)) this.saveDisk({ ...disk, instance: '' });
+  }
+
+  ResizeDisk({ name, sizeGiB }: CloudRequest<'ResizeDisk'>): void {
+    const disk = find(this.state.disks, 'disk', name);
+    this.saveDisk({ ...disk, sizeGiB: Math.max(sizeGiB, disk.sizeGiB) });
   }
 
   DeleteDisk({ name }: Named): void {
