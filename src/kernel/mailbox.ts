@@ -101,10 +101,10 @@ class Take<T> extends WaitOnce<T | undefined> {
   }
   disarm(): void {
     this.box.leave(this);
-    if (this.timer !== undefined) this.timer.dead = true;
+    this.timer?.cancel();
   }
   settle(item: T | undefined, cause: number): void {
-    if (this.timer !== undefined) this.timer.dead = true;
+    this.timer?.cancel();
     this.waiter?.wake(item, cause);
   }
 }

@@ -91,7 +91,8 @@ export class Within extends WaitOnce<unknown> implements ScheduledEvent, Waiter 
   private waiter: Waiter | undefined;
   private readonly queue: EventQueue;
   private readonly timeoutMs: number;
-  private readonly wait: Wait;
+  /** Undefined once settled: a dead entry must not keep the answer in memory. */
+  private wait: Wait | undefined;
   constructor(queue: EventQueue, timeoutMs: number, wait: Wait) {
     super();
     this.queue = queue;
@@ -100,13 +101,13 @@ export class Within extends WaitOnce<unknown> implements ScheduledEvent, Waiter 
   }
   arm(waiter: Waiter): void {
     this.waiter = waiter;
-    this.wait.arm(this);
+    this.wait?.arm(this);
     // The wait may have completed immediately.
     if (this.waiter !== undefined) this.queue.after(this.timeoutMs, this);
   }
   disarm(): void {
+    this.wait?.disarm(this);
     this.settle();
-    this.wait.disarm(this);
   }
   wake(value: unknown, cause?: number): void {
     this.settle()?.wake(value, cause);
@@ -115,13 +116,13 @@ export class Within extends WaitOnce<unknown> implements ScheduledEvent, Waiter 
     this.settle()?.fail(error, cause);
   }
   fire(): void {
-    const waiter = this.settle();
-    this.wait.disarm(this);
-    waiter?.wake(undefined);
+    this.wait?.disarm(this);
+    this.settle()?.wake(undefined);
   }
   private settle(): Waiter | undefined {
     const waiter = this.waiter;
     this.waiter = undefined;
+    this.wait = undefined;
     this.dead = true;
     return waiter;
   }
@@ -132,12 +133,17 @@ export class Timer implements ScheduledEvent {
   atMs = 0;
   seq = 0;
   dead = false;
-  private readonly action: () => void;
+  private action: (() => void) | undefined;
   constructor(action: () => void) {
     this.action = action;
   }
   fire(): void {
-    this.action();
+    this.action?.();
+  }
+  /** The timer stays in the queue until the next sweep, so it lets go of its action and of all that the action holds. */
+  cancel(): void {
+    this.dead = true;
+    this.action = undefined;
   }
 }
 

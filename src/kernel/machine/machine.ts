@@ -1,15 +1,5 @@
-// One machine: power, disk, processes, namespaces, and the operating system that root daemons see.
-import type {
-  ExitStatus,
-  NatService,
-  OperatingSystem,
-  PacketFilter,
-  ProcessStatus,
-  Route,
-  Signal,
-  SpawnOptions,
-  UnitStatus,
-} from '../host.ts';
+// One machine: power, disk, processes and namespaces.
+import type { ExitStatus, ProcessStatus, Signal, SpawnOptions, UnitStatus } from '../host.ts';
 import type { SimListener } from '../network/listener.ts';
 import { hostNamespace, RoutingTable, type Namespace, type RoutedMachine } from '../network/route.ts';
 import { pickDefined } from '../pick-defined.ts';
@@ -19,7 +9,6 @@ import type { Machine, MachineOptions } from '../world.ts';
 import { MachineDisk } from './disk.ts';
 import { SimProcess } from './process.ts';
 import { Units } from './units.ts';
-import { DiskView } from './disk-view.ts';
 
 export class SimMachine implements Machine, RoutedMachine {
   readonly name: string;
@@ -37,7 +26,7 @@ export class SimMachine implements Machine, RoutedMachine {
   on = false;
   skewMs = 0;
   bootId = 0;
-  private readonly init: Units;
+  readonly init: Units;
   private readonly firstBootMs: number;
   readonly table = new Map<number, SimProcess>();
   /** The process names in use. */
@@ -261,57 +250,12 @@ export class SimMachine implements Machine, RoutedMachine {
     return this.disk.list(folder);
   }
 
-  operatingSystem(caller: SimProcess): OperatingSystem {
-    const world = this.world;
-    return {
-      spawn: (options: SpawnOptions) => this.spawn(options, caller.pid),
-      processes: () => this.processes(),
-      process: (pid) => this.table.get(pid),
-      units: () => this.units(),
-      journal: () => this.init.journal,
-      control: (unit, action) => this.init.control(unit, action),
-      allocatedBytes: (folder) => this.disk.allocatedBytes(folder),
-      hasProgram: (name) => world.program(name) !== undefined,
-      cores: this.cores,
-      memoryBytes: this.memoryBytes,
-      addresses: this.addresses,
-      mountTmpfs: (path) => {
-        const roots = new Set([...this.table.values()].map(({ options }) => options.root));
-        new DiskView(this.disk, caller.options, caller).mountTmpfs(path, caller.id, roots);
-      },
-      unmount: (path) => new DiskView(this.disk, caller.options, caller).unmount(path),
-      createNamespace: (name) => {
-        if (this.namespaces.has(name)) throw new Error(`network namespace ${name} exists on ${this.name}`);
-        this.namespaces.set(name, this.newNamespace(name, []));
-      },
-      deleteNamespace: (name) => this.deleteNamespace(name),
-      namespaces: () => [...this.namespaces.keys()],
-      addAddress: (namespace, address, gateway) => {
-        this.find(namespace).addresses.push(address);
-        if (gateway !== undefined) this.find(namespace).gateway = gateway;
-      },
-      podAddresses: () => [...this.namespaces.values()].flatMap((each) => (each === this.host ? [] : each.addresses)),
-      setRoutes: (owner: string, routes: readonly Route[]) => this.routing.setRoutes(owner, routes),
-      routes: () => this.routing.routes(),
-      setNat: (owner: string, mode: string, services: readonly NatService[]) => this.routing.setNat(owner, mode, services),
-      nat: () => this.routing.nat(),
-      connections: () => world.fabric.conntrack.list(this.name, world.fabric.ends.values()),
-      setFilters: (owner: string, filters: readonly PacketFilter[]) => this.routing.filters.set(owner, filters),
-      filters: () => this.routing.filters.list(),
-      onFirstEvent: (type: string, action: () => void) =>
-        world.onFirstEvent(type, () => {
-          if (!caller.dead) action();
-        }),
-      reboot: () => {
-        world.fabric.later(0, () => {
-          this.powerOff();
-          world.fabric.later(5000, () => this.powerOn());
-        });
-      },
-    };
+  createNamespace(name: string): void {
+    if (this.namespaces.has(name)) throw new Error(`network namespace ${name} exists on ${this.name}`);
+    this.namespaces.set(name, this.newNamespace(name, []));
   }
 
-  private deleteNamespace(name: string): void {
+  deleteNamespace(name: string): void {
     const namespace = this.namespaces.get(name);
     if (namespace === undefined) return;
     this.namespaces.delete(name);

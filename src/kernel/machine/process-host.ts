@@ -27,6 +27,7 @@ import type { Proc, VisibleProcess } from '../proc.ts';
 import { createRandom } from '../random.ts';
 import type { Task, TaskHandle, Wait } from '../task.ts';
 import { ProcessDisk } from './process-disk.ts';
+import { ProcessOs } from './process-os.ts';
 import type { SimProcess } from './process.ts';
 
 export function hostOf(process: SimProcess, incarnation: number): PrivilegedHost {
@@ -51,7 +52,7 @@ export function hostOf(process: SimProcess, incarnation: number): PrivilegedHost
     input: new ProcessInput(process),
     usage: process.usage,
     spawnChild: (child) => machine.spawn(childOptions(options, child), process.pid),
-    os: options.privileged === true ? machine.operatingSystem(process) : noOperatingSystem,
+    os: options.privileged === true ? new ProcessOs(process) : noOperatingSystem,
   };
 }
 

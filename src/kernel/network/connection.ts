@@ -317,8 +317,8 @@ export class Socket implements Connection {
   }
 
   private stopTimers(): void {
-    if (this.keepAliveTimer !== undefined) this.keepAliveTimer.dead = true;
-    if (this.retryTimer !== undefined && !this.finSent) this.retryTimer.dead = true;
+    this.keepAliveTimer?.cancel();
+    if (!this.finSent) this.retryTimer?.cancel();
   }
 
   poll(): { readonly body: unknown; readonly cause: number } | undefined {
@@ -390,10 +390,10 @@ class Receive extends WaitOnce<unknown> {
   }
   disarm(): void {
     this.end.leave(this);
-    if (this.timer !== undefined) this.timer.dead = true;
+    this.timer?.cancel();
   }
   settle(body: unknown, cause: number): void {
-    if (this.timer !== undefined) this.timer.dead = true;
+    this.timer?.cancel();
     this.waiter?.wake(body, cause);
   }
 }

@@ -1,0 +1,119 @@
+// The operating system as a privileged process sees it.
+import type { NatService, OperatingSystem, PacketFilter, Route, SpawnOptions } from '../host.ts';
+import { DiskView } from './disk-view.ts';
+import type { SimMachine } from './machine.ts';
+import type { SimProcess } from './process.ts';
+
+const rebootMs = 5000;
+
+export class ProcessOs implements OperatingSystem {
+  private readonly machine: SimMachine;
+
+  constructor(private readonly caller: SimProcess) {
+    this.machine = caller.machine;
+  }
+
+  get cores() {
+    return this.machine.cores;
+  }
+  get memoryBytes() {
+    return this.machine.memoryBytes;
+  }
+  get addresses() {
+    return this.machine.addresses;
+  }
+  reboot(): void {
+    const { machine } = this;
+    machine.world.fabric.later(0, () => {
+      machine.powerOff();
+      machine.world.fabric.later(rebootMs, () => machine.powerOn());
+    });
+  }
+  onFirstEvent(type: string, action: () => void): void {
+    this.machine.world.onFirstEvent(type, () => {
+      if (!this.caller.dead) action();
+    });
+  }
+
+  // ---------------------------------------------------------------- processes and units
+
+  spawn(options: SpawnOptions) {
+    return this.machine.spawn(options, this.caller.pid);
+  }
+  processes() {
+    return this.machine.processes();
+  }
+  process(pid: number) {
+    return this.machine.table.get(pid);
+  }
+  hasProgram(name: string) {
+    return this.machine.world.program(name) !== undefined;
+  }
+  units() {
+    return this.machine.init.list();
+  }
+  journal() {
+    return this.machine.init.journal;
+  }
+  control(unit: string, action: 'start' | 'stop' | 'restart'): void {
+    this.machine.init.control(unit, action);
+  }
+
+  // ---------------------------------------------------------------- the disk
+
+  allocatedBytes(folder: string) {
+    return this.machine.disk.allocatedBytes(folder);
+  }
+  mountTmpfs(path: string): void {
+    const roots = new Set([...this.machine.table.values()].map(({ options }) => options.root));
+    this.diskView().mountTmpfs(path, this.caller.id, roots);
+  }
+  unmount(path: string) {
+    return this.diskView().unmount(path);
+  }
+  private diskView(): DiskView {
+    return new DiskView(this.machine.disk, this.caller.options, this.caller);
+  }
+
+  // ---------------------------------------------------------------- the network
+
+  createNamespace(name: string): void {
+    this.machine.createNamespace(name);
+  }
+  deleteNamespace(name: string): void {
+    this.machine.deleteNamespace(name);
+  }
+  namespaces() {
+    return [...this.machine.namespaces.keys()];
+  }
+  addAddress(name: string, address: string, gateway?: string): void {
+    const namespace = this.machine.find(name);
+    namespace.addresses.push(address);
+    if (gateway !== undefined) namespace.gateway = gateway;
+  }
+  podAddresses() {
+    return [...this.machine.namespaces.values()].flatMap(({ addresses }) => addresses);
+  }
+  setRoutes(owner: string, routes: readonly Route[]): void {
+    this.machine.routing.setRoutes(owner, routes);
+  }
+  routes() {
+    return this.machine.routing.routes();
+  }
+  setNat(owner: string, mode: string, services: readonly NatService[]): void {
+    this.machine.routing.setNat(owner, mode, services);
+  }
+  nat() {
+    return this.machine.routing.nat();
+  }
+  connections() {
+    const { conntrack, ends } = this.machine.world.fabric;
+    return conntrack.list(this.machine.name, ends.values());
+  }
+  setFilters(owner: string, filters: readonly PacketFilter[]): void {
+    this.machine.routing.filters.set(owner, filters);
+  }
+  filters() {
+    return this.machine.routing.filters.list();
+  }
+}
