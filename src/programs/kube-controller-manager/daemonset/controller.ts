@@ -125,7 +125,8 @@ export function startDaemonSetController(context: ControllerContext): void {
     if (expectations.satisfied(key)) {
       failed = yield* manage(key, set, mine, hash, isUpdated);
       // Continue the rolling update only when no creation or deletion is pending.
-      if (failed === undefined && expectations.satisfied(key) && (set.spec.updateStrategy?.type ?? 'RollingUpdate') === 'RollingUpdate') {
+      const isRolling = (set.spec.updateStrategy?.type ?? 'RollingUpdate') === 'RollingUpdate' && !mine.every(isUpdated);
+      if (failed === undefined && isRolling && expectations.satisfied(key)) {
         const plan = decideUpdate(set, nodes.list(), groupByNode(mine), isUpdated, context.wallMs());
         failed = yield* carryOut(key, set, plan.create, plan.remove, hash);
       }

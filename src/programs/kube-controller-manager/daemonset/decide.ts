@@ -116,6 +116,8 @@ export function decidePods(
     const { name } = node.metadata;
     const here = byNode.get(name) ?? [];
     const { shouldRun, shouldContinue } = decidePlacement(template, node);
+    // Almost always, the node has its one pod and nothing is to be done.
+    if (shouldContinue && here.length === 1 && !here.some(isTerminal) && !here.some(isTerminating)) continue;
     const live = here.filter((pod) => !isTerminating(pod));
     // With surge, a terminating pod does not block its successor.
     if (shouldRun && (surge ? live : here).length === 0) create.push(name);
