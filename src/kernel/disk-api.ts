@@ -30,6 +30,12 @@ export interface Disk {
   mayRead(path: string): boolean;
   /** Why this process may not create or change the file; undefined if it may. */
   refusesWrite(path: string): 'read-only file system' | 'permission denied' | undefined;
+  /** The target of a symbolic link; undefined for anything else. Only this and `remove` do not follow a link at the end of a path. */
+  readLink(path: string): string | undefined;
+  /** The path with all symbolic links followed. */
+  realPath(path: string): string;
+  /** The time since the file, or any file below the folder, was written. An image's files are as old as the world. */
+  ageMs(path: string): number;
   /** The process's mount points, longest first. */
   readonly mountPoints: readonly string[];
   /** Sets the given attributes and keeps the others. Removing the file clears them. */
@@ -45,6 +51,8 @@ export interface FileAttributes {
   readonly medium?: 'tmpfs';
   /** Capacity of the tmpfs. */
   readonly sizeBytes?: number;
+  /** Makes a file a symbolic link to this path. */
+  readonly linkTo?: string;
   /** Of a file: the disk space that `fallocate` gave it. Contents themselves count as nothing. */
   readonly allocatedBytes?: number;
 }

@@ -13,6 +13,7 @@ export interface VisibleProcess {
   readonly args: readonly string[];
   readonly isFrozen: boolean;
   readonly cpuMs: number;
+  readonly memoryBytes: number;
   /** Returns false if the caller's user may not signal it. As in pid_namespaces(7), PID 1 ignores SIGKILL and SIGSTOP from inside. */
   signal(signal: Signal): boolean;
 }

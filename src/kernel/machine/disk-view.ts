@@ -59,8 +59,38 @@ export class DiskView implements Disk {
     return this.mounts.map((mount) => mount.path);
   }
 
-  private place(path: string): { readonly path: string; readonly readOnly: boolean } {
-    const place = this.locate(path);
+  readLink(path: string): string | undefined {
+    return this.disk.hasLinks ? this.disk.attributes(this.place(path, false).path).linkTo : undefined;
+  }
+
+  realPath(path: string): string {
+    return this.followLinks(normalisePath(path), true);
+  }
+
+  /** `alsoLast`: follow a link at the end too. After 40 links Linux gives up; here the path then leads nowhere. */
+  private followLinks(path: string, alsoLast: boolean): string {
+    if (!this.disk.hasLinks) return path;
+    const parts = path.split('/');
+    let done = '/';
+    for (let links = 0; parts.length > 0 && links <= 40;) {
+      const next = normalisePath(`${done}/${parts.shift() as string}`);
+      const target = parts.length > 0 || alsoLast ? this.disk.attributes(this.locate(next).path).linkTo : undefined;
+      if (target === undefined) done = next;
+      else {
+        links++;
+        if (target.startsWith('/')) done = '/';
+        parts.unshift(...target.split('/'));
+      }
+    }
+    return parts.length === 0 ? done : '/proc/too-many-links';
+  }
+
+  ageMs(path: string): number {
+    return this.disk.ageMs(this.place(path, false).path);
+  }
+
+  private place(path: string, followsLastLink = true): { readonly path: string; readonly readOnly: boolean } {
+    const place = this.locate(this.followLinks(path, followsLastLink));
     const cover = this.disk.tmpfs.length === 0 ? undefined : this.coverOf(place);
     return cover === undefined ? place : { path: moved(place.path, cover.path, cover.source), readOnly: false };
   }
@@ -87,7 +117,7 @@ export class DiskView implements Disk {
   /** The image's files at or below a path, unless a mount hides them or a mark in the folder `ROOT.removed` does. */
   private imagePaths(path: string): readonly string[] {
     if (this.imageFiles === undefined) return [];
-    const clean = normalisePath(path);
+    const clean = this.realPath(path);
     return Object.keys(this.imageFiles).filter(
       (each) =>
         isUnder(each, clean) && this.place(each).path === this.root + each && this.disk.read(`${this.root}.removed${each}`) !== true,
@@ -117,8 +147,8 @@ export class DiskView implements Disk {
     return isUnder(path, this.root) ? moved(path, this.root, '/') : undefined;
   }
 
-  private writable(path: string, more = true): string {
-    const place = this.place(path);
+  private writable(path: string, more = true, followsLastLink = true): string {
+    const place = this.place(path, followsLastLink);
     const refusal = this.refusalAt(place, more);
     if (refusal !== undefined) throw new Error(`open ${path}: ${refusal}`);
     if (more && !this.disk.hasRoom(place.path)) throw new DiskFull('write', path);
@@ -152,7 +182,7 @@ export class DiskView implements Disk {
   read(path: string): unknown {
     if (path === '/proc/self/status' || path === '/proc/1/status') return statusText(this.user);
     const own = this.disk.read(this.place(path).path);
-    return own === undefined && this.imagePaths(path).length > 0 ? this.imageFiles?.[normalisePath(path)] : own;
+    return own === undefined && this.imagePaths(path).length > 0 ? this.imageFiles?.[this.realPath(path)] : own;
   }
   readText(path: string): string | undefined {
     const value = this.read(path);
@@ -175,6 +205,7 @@ export class DiskView implements Disk {
     return path;
   }
   remove(path: string): void {
+    if (this.readLink(path) !== undefined) return this.disk.remove(this.writable(path, false, false));
     this.disk.remove(this.writable(path, false));
     for (const each of this.imagePaths(path)) this.disk.write(`${this.root}.removed${each}`, true);
   }
@@ -186,6 +217,8 @@ export class DiskView implements Disk {
   }
   list(folder: string): readonly string[] {
     const clean = normalisePath(folder);
+    const real = this.followLinks(clean, true);
+    if (real !== clean) return this.list(real).map((path) => moved(path, real, clean));
     const found = new Set(this.imagePaths(clean).filter((path) => path !== clean));
     const source = this.place(clean).path;
     for (const path of this.disk.list(source)) found.add(moved(path, source, clean));

@@ -14,6 +14,8 @@ interface ValueFile {
   /** Counts writes, to detect whether a sync covered the last one. */
   version: number;
   syncedVersion: number;
+  /** The world's time of the last write. */
+  writtenSeconds: number;
 }
 interface LogFile {
   readonly kind: 'log';
@@ -58,6 +60,8 @@ export const setgid = 0o2000;
 export class MachineDisk {
   /** Whether any folder has the setgid bit. If not, writes skip that check. */
   hasGroupFolders = false;
+  /** Whether any file is a symbolic link. If not, paths are not searched for one. */
+  hasLinks = false;
   /** Newest first. */
   tmpfs: readonly Tmpfs[] = [];
   private hasAllocations = false;
@@ -93,11 +97,13 @@ export class MachineDisk {
 
   write(path: string, value: unknown): void {
     const file = this.files.get(path);
+    const writtenSeconds = (this.runner.queue.nowMs / 1000) | 0;
     if (file !== undefined && file.kind === 'value') {
+      file.writtenSeconds = writtenSeconds;
       file.value = value;
       file.version++;
     } else {
-      this.files.set(path, { kind: 'value', value, synced: undefined, version: 1, syncedVersion: 0 });
+      this.files.set(path, { kind: 'value', value, synced: undefined, version: 1, syncedVersion: 0, writtenSeconds });
       if (file === undefined) this.enter(path);
     }
     this.changed(path);
@@ -127,6 +133,16 @@ export class MachineDisk {
     const all = this.paths();
     const prefix = path + '/';
     return all[placeOf(all, prefix)]?.startsWith(prefix) === true;
+  }
+
+  /** A log counts as just written, because its records carry no time. */
+  ageMs(path: string): number {
+    const files = [path, ...this.list(path)].map((each) => this.files.get(each));
+    if (files.some((file) => file?.kind === 'log')) return 0;
+    return (
+      this.runner.queue.nowMs -
+      1000 * files.reduce((newest, file) => Math.max(newest, (file as ValueFile | undefined)?.writtenSeconds ?? 0), 0)
+    );
   }
 
   private paths(): string[] {
@@ -312,6 +328,7 @@ export class MachineDisk {
 
   setAttributes(path: string, attributes: FileAttributes): void {
     if (((attributes.mode ?? 0) & setgid) !== 0) this.hasGroupFolders = true;
+    if (attributes.linkTo !== undefined) this.hasLinks = true;
     if (attributes.allocatedBytes !== undefined) this.hasAllocations = true;
     const before = this.marks.get(path);
     this.marks.set(path, before === undefined ? attributes : { ...before, ...attributes });

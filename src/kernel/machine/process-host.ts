@@ -207,6 +207,7 @@ class ProcessProc extends Part implements Proc {
         args: member.options.args ?? [],
         isFrozen: member.frozen,
         cpuMs: member.usage.cpuMs,
+        memoryBytes: member.usage.memoryBytes,
         signal: (signal) => {
           if (![0, uid].includes(this.process.host.user.uid)) return false;
           if (pid !== 1 || (signal !== 'SIGKILL' && signal !== 'SIGSTOP')) member.signal(signal);

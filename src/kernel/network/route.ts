@@ -148,7 +148,7 @@ export function route(world: RouteWorld, start: Namespace, transport: Transport,
   const hops: PathHop[] = [];
   const links: Link[] = [];
   let { ip, port } = splitAddress(address);
-  let source = start.addresses[0] ?? '';
+  let source = isLoopback(ip) ? '127.0.0.1' : (start.addresses[0] ?? '');
   const hop = (machine: RoutedMachine, namespace: string, kind: PathHop['kind'], what: string) =>
     hops.push({ machine: machine.name, namespace, kind, what });
   if (isLoopback(ip) || start.addresses.includes(ip)) {
