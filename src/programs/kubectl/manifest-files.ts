@@ -1,4 +1,5 @@
 // Reads the objects that -f and -k name: files, folders, standard input and kustomizations.
+import { explainNoInternet } from '../../wire/no-internet.ts';
 import { jsonKindOf } from '../../api/meta/go-value.ts';
 import { jsonProblem } from '../../api/meta/json-problem.ts';
 import { closingQuoteOf } from '../../api/meta/parse-json.ts';
@@ -55,9 +56,10 @@ export function* readFiles(k: Kubectl, options: FileOptions): Task<{ readonly in
     try {
       if (name === '-') readStream(yield* readStdin(k), 'STDIN', raws);
       else if (isUrl(name) && k.outside.download !== undefined) readStream(yield* k.outside.download(name), name, raws);
-      else if (isUrl(name))
-        throw new CommandError(`Get "${name}": dial tcp: lookup ${name.replace(/^https?:\/\//, '').replace(/[:/].*$/, '')}: no such host`);
-      else
+      else if (isUrl(name)) {
+        const site = name.replace(/^https?:\/\//, '').replace(/[:/].*$/, '');
+        throw new CommandError(`Get "${name}": dial tcp: lookup ${site}: no such host\n${explainNoInternet(site)}`.trimEnd());
+      } else
         for (const match of paths.get(name) ?? [])
           for (const path of filesAt(k, match, options.recursive === true))
             readStream(k.host.disk.readText(path.full) ?? '', path.shown, raws);

@@ -18,11 +18,15 @@ import { scp, ssh } from './ssh.ts';
 import { dd, fallocate } from './coreutils/fallocate.ts';
 import { openssl } from './coreutils/openssl.ts';
 import { mountTools } from './coreutils/mount-tools.ts';
+import { linkTools } from './coreutils/link-tools.ts';
+import { jq } from './jq/main.ts';
 import { userTools } from './coreutils/user-tools.ts';
 import { scriptTools } from './coreutils/script-tools.ts';
 
 export const coreutils: readonly Program[] = [
   ...fileTools,
+  ...linkTools,
+  jq,
   ...archiveTools,
   ...textTools,
   ...systemTools,

@@ -1,11 +1,12 @@
 // Commands that the shell itself carries out.
 import type { ExitCode } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
+import { standIn } from '../images/image-content.ts';
 import { absolutePath, isFile, isFolder, readFileText, whyUnreadable } from './files.ts';
 import { ExitShell, LoopControl, ReturnFrom } from './control.ts';
 import { helpText, historyText } from './help.ts';
 import { kill } from './kill-builtin.ts';
-import { runProgram } from './launch.ts';
+import { programOfImage, runProgram } from './launch.ts';
 import { setOptions } from './set-builtin.ts';
 import type { Job, Shell } from './shell.ts';
 import type { Streams } from './streams.ts';
@@ -160,7 +161,7 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
     function* (shell, args, streams) {
       const [name, ...rest] = args;
       if (name === undefined) return 0;
-      throw new ExitShell(yield* runProgram(shell, name, rest, streams));
+      throw new ExitShell(yield* runProgram(shell, name, rest, streams, [], true));
     },
   ],
   [
@@ -245,7 +246,7 @@ function history(shell: Shell, args: readonly string[], streams: Streams): ExitC
 }
 
 function isProgram(shell: Shell, name: string): boolean {
-  return shell.os?.hasProgram(name) === true || shell.applets.has(name);
+  return shell.os?.hasProgram(name) === true || shell.applets.has(name) || programOfImage(shell, name) !== undefined;
 }
 
 function changeFolder(shell: Shell, args: readonly string[], streams: Streams): ExitCode {
@@ -297,9 +298,13 @@ function alias(shell: Shell, args: readonly string[], streams: Streams): ExitCod
 }
 
 function* source(shell: Shell, args: readonly string[], streams: Streams): Task<ExitCode> {
-  const text = readFileText(shell.host.disk, absolutePath(shell.host, args[0] ?? '', shell.cwd));
+  const { disk } = shell.host;
+  const path = absolutePath(shell.host, args[0] ?? '', shell.cwd);
+  const text = readFileText(disk, path);
   if (text === undefined) {
-    streams.err(`${shell.name}: ${args[0] ?? ''}: ${whyUnreadable(shell.host.disk, absolutePath(shell.host, args[0] ?? '', shell.cwd))}\n`);
+    // An unknown image holds the scripts that its pod names, unless they should be on a volume.
+    if (programOfImage(shell, path) === standIn && !disk.mountPoints.some((mount) => path.startsWith(`${mount}/`))) return 0;
+    streams.err(`${shell.name}: ${args[0] ?? ''}: ${whyUnreadable(disk, path)}\n`);
     return 1;
   }
   try {

@@ -127,7 +127,7 @@ export class Expansion {
       case 'arithmetic':
         return String(yield* this.arithmetic(part.expression, streams));
       case 'command':
-        return yield* this.shell.capture(part.script, streams);
+        return yield* this.shell.capture(withFileShortcut(part.script), streams);
       case 'variable':
         return yield* this.variable(part, streams);
     }
@@ -265,4 +265,15 @@ function expandBraces(word: Word): Word[] {
     return found;
   }
   return [word];
+}
+
+/** `$(< file)` means `$(cat < file)`. */
+function withFileShortcut(script: List): List {
+  const [item] = script;
+  const [first] = item?.pipelines ?? [];
+  const [command] = first?.pipeline.commands ?? [];
+  if (script.length !== 1 || item === undefined || first === undefined || command?.type !== 'simple') return script;
+  if (command.words.length + command.assignments.length > 0 || command.redirects[0]?.operator !== '<') return script;
+  const cat = { ...command, words: [[{ type: 'text', text: 'cat', quoted: true } as const]] };
+  return [{ ...item, pipelines: [{ ...first, pipeline: { ...first.pipeline, commands: [cat] } }] }];
 }

@@ -44,6 +44,14 @@ export function entriesOf(disk: Pick<Disk, 'list'>, folder: string): string[] {
   return [...names].sort();
 }
 
+/** The path, and every file and folder below it. */
+export function treeOf(disk: Pick<Disk, 'list'>, path: string): readonly string[] {
+  const found = new Set([path]);
+  for (const file of disk.list(path))
+    for (let each = file; each.length > path.length; each = each.slice(0, each.lastIndexOf('/'))) found.add(each);
+  return [...found];
+}
+
 /** A file's content as text; values that programs keep as objects are shown as JSON, logs as their lines. */
 export function readFileText(disk: Disk, path: string): string | undefined {
   return disk.mayRead(path) ? contentText(disk, path) : undefined;

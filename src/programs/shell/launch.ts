@@ -7,13 +7,14 @@ import { absolutePath, isFile, isFolder, readFileText } from './files.ts';
 import type { Shell } from './shell.ts';
 import type { Streams } from './streams.ts';
 
-/** `word` is a name or a path; `assigned` are variables for this program alone. */
+/** `word` is a name or a path; `assigned` are variables for this program alone. `replaces`: the command is `exec`. */
 export function* runProgram(
   shell: Shell,
   word: string,
   args: readonly string[],
   streams: Streams,
   assigned: readonly (readonly [string, string])[] = [],
+  replaces = false,
 ): Task<ExitCode> {
   // On machines everybody is root already, so sudo only runs its command.
   if (word === 'sudo' && shell.os !== undefined) {
@@ -29,14 +30,16 @@ export function* runProgram(
     const script = isFile(disk, path) ? readFileText(disk, path) : undefined;
     if (script !== undefined) {
       const inner = shell.subshell();
-      inner.args = args;
-      return yield* inner.runMain(script.startsWith('#!') ? script.slice(script.indexOf('\n') + 1) : script, streams);
+      Object.assign(inner, { args, scriptName: word, replacement: shell.replacement });
+      for (const [key, value] of assigned) inner.setVariable(key, value, true);
+      return yield* shell.inForeground(() => inner.interrupt(), inner.runMain(script, streams));
     }
-    const held = programOfImage(shell, program);
-    if (held !== undefined) return yield* runProcess(shell, { program: held, args, argv0: word, env }, streams);
+    const isInBin = /^\/(usr\/)?(local\/)?s?bin\//.test(path);
+    const held = isInBin && shell.applets.has(program) ? undefined : programOfImage(shell, program);
+    if (held !== undefined) return yield* runProcess(shell, { program: held, args, argv0: word, env }, streams, replaces);
     // The test image has its binary in the root folder.
     if (/^\/agnhost(-2)?$/.test(path)) return yield* runProcess(shell, { program, args, env }, streams);
-    if (!/^\/(usr\/)?(local\/)?s?bin\//.test(path)) {
+    if (!isInBin) {
       const folder = isFolder(disk, path);
       streams.err(`${shell.name}: ${word}: ${folder ? 'Is a directory' : 'not found'}\n`);
       return folder ? 126 : 127;
@@ -46,13 +49,13 @@ export function* runProgram(
   const applet = shell.applets.get(program);
   if (applet !== undefined) return yield* runApplet(shell, applet, args, env, streams);
   const held = programOfImage(shell, program);
-  if (held !== undefined) return yield* runProcess(shell, { program: held, args, argv0: word, env }, streams);
+  if (held !== undefined) return yield* runProcess(shell, { program: held, args, argv0: word, env }, streams, replaces);
   streams.err(`${shell.name}: ${word}: ${shell.name.includes('bash') ? 'command not found' : 'not found'}\n`);
   return 127;
 }
 
 /** Programs that only the container's own image holds. */
-function programOfImage(shell: Shell, name: string): string | undefined {
+export function programOfImage(shell: Shell, name: string): string | undefined {
   const facts = readImageFacts(shell.host.env);
   return facts === undefined ? undefined : findImageProgram(facts, name);
 }
@@ -73,7 +76,7 @@ function isTerminalClient({ program, args }: Call): boolean {
   return program === 'kubectl' && verb >= 0 && own.some((arg) => /^-[a-z]*t[a-z]*$/.test(arg) || arg === '--tty');
 }
 
-function* runProcess(shell: Shell, call: Call, streams: Streams): Task<ExitCode> {
+function* runProcess(shell: Shell, call: Call, streams: Streams, replaces = false): Task<ExitCode> {
   const process = shell.host.spawnChild({
     ...call,
     ...(streams.input === undefined ? {} : { input: streams.input }),
@@ -81,11 +84,13 @@ function* runProcess(shell: Shell, call: Call, streams: Streams): Task<ExitCode>
   });
   shell.lastPid = process.pid;
   shell.isInProgram = !shell.applets.has(call.program);
+  if (replaces && shell.isInProgram) shell.replacement.process = process;
   let asked = 0;
   const passesKeys = isTerminalClient(call);
   // A second ^C kills the process.
   const status = yield* shell.inForeground(() => process.signal(asked++ === 0 ? 'SIGTERM' : 'SIGKILL'), process.wait(), passesKeys);
   shell.isInProgram = false;
+  if (shell.replacement.process === process) delete shell.replacement.process;
   return asked > 0 ? 130 : status.code;
 }
 

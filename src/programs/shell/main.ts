@@ -6,6 +6,7 @@ import { ExitShell } from './control.ts';
 import { absolutePath, readFileText, whyUnreadable } from './files.ts';
 import { parseScript } from './parse.ts';
 import { bashPrompt, shellSession, stateOf } from './session.ts';
+import { setOptions } from './set-builtin.ts';
 import { Shell } from './shell.ts';
 import type { Streams } from './streams.ts';
 import { ShellSyntaxError } from './syntax.ts';
@@ -22,11 +23,15 @@ function* shellMain(host: Host, name: string, args: readonly string[]): Task<Exi
 }
 
 /**
- * SIGTERM ends a shell at once, unless a trap says otherwise. As PID 1 a shell without a trap ignores it. A program of the image in the
- * foreground is taken to have replaced the shell (`exec`, or the last command of `-c`) and to handle the signal.
+ * SIGTERM ends a shell at once, unless a trap says otherwise. As PID 1 a shell without a trap ignores it. After `exec`, the program gets
+ * the signal. Another program of the image in the foreground is taken to be the last command of `-c`, and to handle the signal.
  */
 function* onTerminate(host: Host, shell: Shell, terminate: { wait(): Task<void> }): Task<ExitCode | undefined> {
   yield* terminate.wait();
+  if (shell.replacement.process !== undefined) {
+    shell.replacement.process.signal('SIGTERM');
+    yield* host.tasks.latch().wait();
+  }
   const trap = shell.traps.get('TERM') ?? (host.signals.isInit === true && !shell.isInProgram ? '' : undefined);
   const streams: Streams = { input: undefined, out: (text) => host.output.write(text), err: (text) => host.output.error(text) };
   if (trap !== undefined) {
@@ -48,20 +53,22 @@ function* runShell(host: Host, shell: Shell, args: readonly string[]): Task<Exit
   if (prompt !== undefined) host.tasks.spawn('stdin', pump(host, shell, input, prompt));
   const streams: Streams = { input, out: (text) => host.output.write(text), err: (text) => host.output.error(text) };
   let at = 0;
-  while (at < args.length && /^[-+][a-zA-Z]+$/.test(args[at] as string) && !(args[at] as string).includes('c')) {
-    for (const letter of (args[at] as string).slice(1)) if ('euxf'.includes(letter)) shell.options.add(letter);
-    at++;
+  let isInline = false;
+  for (; /^([-+][a-zA-Z]+|--[a-z]*)$/.test(args[at] ?? ''); at++) {
+    const option = args[at] as string;
+    if (option.startsWith('--')) continue;
+    isInline ||= option.includes('c');
+    const letters = option.replace(/[^-+euxfo]/g, '');
+    if (letters.length > 1) setOptions(shell, option.includes('o') ? [letters, args[++at] ?? ''] : [letters], streams);
   }
   const first = args[at];
-  if (first !== undefined && /^-[a-zA-Z]*c$/.test(first)) {
-    for (const letter of first.slice(1, -1)) shell.options.add(letter);
-    const script = args[at + 1];
-    if (script === undefined) {
+  if (isInline) {
+    if (first === undefined) {
       host.output.error(`${shell.name}: -c requires an argument\n`);
       return 2;
     }
-    shell.args = args.slice(at + 3);
-    return yield* shell.runMain(script, streams);
+    Object.assign(shell, { scriptName: args[at + 1], args: args.slice(at + 2) });
+    return yield* shell.runMain(first, streams);
   }
   if (first !== undefined) {
     const script = readFileText(host.disk, absolutePath(host, first));
@@ -69,8 +76,8 @@ function* runShell(host: Host, shell: Shell, args: readonly string[]): Task<Exit
       host.output.error(`${shell.name}: can't open '${first}': ${whyUnreadable(host.disk, absolutePath(host, first))}\n`);
       return 2;
     }
-    shell.args = args.slice(at + 1);
-    return yield* shell.runMain(script.startsWith('#!') ? script.slice(script.indexOf('\n') + 1) : script, streams);
+    Object.assign(shell, { scriptName: first, args: args.slice(at + 1) });
+    return yield* shell.runMain(script, streams);
   }
   return yield* fromInput(shell, streams, prompt);
 }

@@ -49,7 +49,7 @@ export function* redirect(shell: Shell, redirects: readonly Redirect[], streams:
       input.close();
       continue;
     }
-    const write = openForWriting(shell, path, target, operator === '>>', streams);
+    const write = openForWriting(shell, host.disk.realPath(path), target, operator === '>>', streams);
     if (write === undefined) return undefined;
     if (fd === 2) err = write;
     else out = write;

@@ -188,6 +188,15 @@ it.each([
   ['IFS=, read -ra p <<< "a,b c"; read u v <<< " 1 2 3"; echo ${p[1]}/$v', 'b c/2 3\n'],
   ['(echo > /dev/tcp/127.0.0.1/1) 2>/dev/null || echo closed', 'closed\n'],
   ["echo 'a 1' | sed 's/[[:space:]]/_/' | grep -oE '_[[:digit:]]+'; echo a1 | tr -dc a-z", '_1\na'],
+  ['echo a > /tmp/f; echo "$(< /tmp/f)"', 'a\n'],
+  ["echo 'echo $0 $A' > /tmp/s; A=1 /tmp/s; bash /tmp/s; bash -c 'echo $0 $1' x y", '/tmp/s 1\n/tmp/s\nx y\n'],
+  ["bash -c -e 'false; echo on'; bash -eo pipefail -c 'false | true; echo on'; [ -e '' ]; echo $?", '1\n'],
+  [
+    'cd /tmp; mkdir d; ln -s d l; echo a > l/f; ln -s ../l/f d/g; cat d/g; readlink l; realpath l/g; rm -r l; ls d',
+    'a\nd\n/tmp/d/f\nf  g\n',
+  ],
+  ['cd /tmp; ln -s a a; cat a 2>/dev/null || test -L a && ln -sf /dev/stdout a && echo b > a', 'b\n'],
+  [`echo '{"a":[1,"x"]} {"a":[]}' | jq -rc --arg b y '.a[1] // $b'; echo null | jq -e . > /dev/null; echo $?`, 'x\ny\n1\n'],
   ['f=$(mktemp -d)/f; echo a > $f; cat $f', 'a\n'],
 ])('bash: %s', (script, text) => expect(run(script, { program: 'bash', privileged: false }).text).toBe(text));
 
@@ -200,4 +209,9 @@ it('sysctl -w needs privileges', () => {
   const script = 'sysctl -w vm.max_map_count=9 && sysctl -n vm.max_map_count';
   expect(run(script).text).toBe('vm.max_map_count = 9\n9\n');
   expect(run(script, { privileged: false }).text).toContain('Read-only file system');
+});
+
+it('ls -l shows when a file was written, its owner, and where a link leads', () => {
+  const { text } = run('cd /tmp; touch a b; sleep 600; touch b; ln -s a c; chown 5:6 a; ls -l');
+  expect(text.replace(/ +/g, ' ')).toMatch(/^-rw-r--r-- 1 5 6 0 .* 00:00 a\n.* 00:10 b\nlrwxrwxrwx 1 root root 1 .* 00:10 c -> a\n$/);
 });

@@ -37,6 +37,10 @@ export class Shell {
   readonly aliases = new Map<string, string>();
   /** Whether a program other than an applet is in the foreground. */
   isInProgram = false;
+  /** `$0`, if it is not the shell's name. */
+  scriptName: string | undefined;
+  /** Holds the program that `exec` started. The scripts that this shell runs share it. */
+  replacement: { process?: { signal(signal: 'SIGTERM'): void } } = {};
   readonly traps = new Map<string, string>();
   readonly jobs: Job[] = [];
   /** Lines of an interactive shell, oldest first. */
@@ -71,7 +75,7 @@ export class Shell {
   // ------------------------------------------------ variables
 
   get(name: string): string | undefined {
-    if (/^\d+$/.test(name)) return name === '0' ? this.name : this.args[Number(name) - 1];
+    if (/^\d+$/.test(name)) return name === '0' ? (this.scriptName ?? this.name) : this.args[Number(name) - 1];
     switch (name) {
       case '?':
         return String(this.lastCode);
@@ -122,6 +126,7 @@ export class Shell {
     for (const [key, value] of this.aliases) copy.aliases.set(key, value);
     for (const option of this.options) copy.options.add(option);
     copy.args = this.args;
+    copy.scriptName = this.scriptName;
     copy.history = this.history;
     copy.cwd = this.cwd;
     copy.lastCode = this.lastCode;

@@ -13,6 +13,7 @@ export function test(shell: Shell, args: readonly string[]): boolean {
   if (args.length === 0) return false;
   if (args.length === 1) return a !== '';
   if (args.length === 2) {
+    if (b === '') return a === '-z';
     switch (a) {
       case '-n':
         return b !== '';
@@ -22,6 +23,9 @@ export function test(shell: Shell, args: readonly string[]): boolean {
         return shell.get(b) !== undefined;
       case '-e':
         return exists(shell.host.disk, path(b));
+      case '-L':
+      case '-h':
+        return shell.host.disk.readLink(path(b)) !== undefined;
       case '-f':
         return isFile(shell.host.disk, path(b));
       case '-d':

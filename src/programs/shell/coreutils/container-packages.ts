@@ -4,7 +4,7 @@ import { getopt, simple } from './applet.ts';
 
 const present = new Set(
   `bash bind-tools bind9-dnsutils busybox-extras ca-certificates coreutils curl dnsutils gawk grep iproute2 iputils iputils-ping net-tools
-  gettext gettext-base netcat netcat-openbsd netcat-traditional openssl procps sed tar wget`.split(/\s+/),
+  gettext gettext-base jq netcat netcat-openbsd netcat-traditional openssl procps sed tar telnet wget`.split(/\s+/),
 );
 const hint = 'Terrarium has no package mirror. Containers hold curl, wget, dig, nc, ping and other small tools already.\n';
 

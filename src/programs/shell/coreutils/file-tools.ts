@@ -1,7 +1,9 @@
 // cat ls mkdir rmdir rm cp mv touch tee find basename dirname stat chmod
 import type { Host, Program } from '../../../kernel/host.ts';
-import { absolutePath, contentText, entriesOf, exists, folderMarker, isFile, isFolder, usedBytes } from '../files.ts';
+import { absolutePath, contentText, entriesOf, exists, folderMarker, isFile, isFolder, treeOf, usedBytes } from '../files.ts';
 import { globToRegExp } from '../glob.ts';
+import { makeLink } from './link-tools.ts';
+import { formatDate } from './system-tools.ts';
 import { applet, getopt, inputs, simple } from './applet.ts';
 
 const cat = applet('cat', function* (host, args) {
@@ -26,11 +28,14 @@ const ls = simple('ls', (host, args) => {
   const row = (name: string, path: string): string => {
     const folder = !isFile(host.disk, path);
     if (!long) return name + (folder && (flags.has('F') || flags.has('p')) ? '/' : '');
-    const size = folder ? 4096 : usedBytes(host.disk, path);
-    const { uid = 0, gid = 0 } = host.disk.attributes(path);
+    const link = host.disk.readLink(path);
+    const size = link?.length ?? (folder ? 4096 : usedBytes(host.disk, path));
+    const { uid = 0, gid = 0 } = link === undefined ? host.disk.attributes(path) : {};
+    const mode = `${folder ? 'd' : '-'}${permissionText(modeOf(host, path))}`;
+    const date = formatDate(host.clock.wallMs() - host.disk.ageMs(path), '%b %e %H:%M');
     return (
-      `${folder ? 'd' : '-'}${permissionText(modeOf(host, path))}    1 ${ownerText(uid).padEnd(8)} ` +
-      `${ownerText(gid).padEnd(8)} ${String(size).padStart(9)} Jan  1 00:00 ${name}`
+      `${link === undefined ? mode : 'lrwxrwxrwx'}    1 ${ownerText(uid).padEnd(8)} ` +
+      `${ownerText(gid).padEnd(8)} ${String(size).padStart(9)} ${date} ${name}${link === undefined ? '' : ` -> ${link}`}`
     );
   };
   let code = 0;
@@ -38,7 +43,8 @@ const ls = simple('ls', (host, args) => {
   const many = targets.length > 1;
   targets.forEach((target, index) => {
     const path = absolutePath(host, target);
-    if (isFile(host.disk, path)) host.output.write(`${row(target, path)}\n`);
+    const isShownAsLink = host.disk.readLink(path) !== undefined && (long ? !target.endsWith('/') : !exists(host.disk, path));
+    if (isShownAsLink || isFile(host.disk, path)) host.output.write(`${row(target, path)}\n`);
     else if (isFolder(host.disk, path)) {
       if (many) host.output.write(`${index > 0 ? '\n' : ''}${target}:\n`);
       if (flags.has('d')) {
@@ -98,7 +104,9 @@ const chmod = simple('chmod', (host, args) => {
     if (mode === undefined || !exists(host.disk, path)) {
       host.output.error(mode === undefined ? `chmod: invalid mode '${change}'\n` : `chmod: ${operand}: No such file or directory\n`);
       code = 1;
-    } else host.disk.setAttributes(path, { mode });
+    } else
+      for (const each of args.includes('-R') ? treeOf(host.disk, path) : [path])
+        host.disk.setAttributes(each, { mode: changeMode(modeOf(host, each), change) ?? mode });
   }
   return code;
 });
@@ -151,6 +159,13 @@ function copyFile(host: Host, from: string, to: string): void {
   else host.disk.write(to, host.disk.read(from));
 }
 
+/** Copies a link as a link. */
+function copyEntry(host: Host, from: string, to: string): void {
+  const link = host.disk.readLink(from);
+  if (link === undefined) copyFile(host, from, to);
+  else makeLink(host, to, link);
+}
+
 function removeTree(host: Host, path: string): void {
   for (const file of host.disk.list(path)) host.disk.remove(file);
   if (isFile(host.disk, path)) host.disk.remove(path);
@@ -162,7 +177,7 @@ const rm = simple('rm', (host, args) => {
   let code = 0;
   for (const operand of operands) {
     const path = absolutePath(host, operand);
-    if (isFile(host.disk, path)) {
+    if (isFile(host.disk, path) || host.disk.readLink(path) !== undefined) {
       host.disk.remove(path);
       keepFolder(host, path);
     } else if (isFolder(host.disk, path)) {
@@ -210,14 +225,15 @@ function copy(host: Host, name: string, args: readonly string[], move: boolean):
   for (const operand of operands.slice(0, -1)) {
     const from = absolutePath(host, operand);
     const goal = intoFolder ? `${to === '/' ? '' : to}/${from.slice(from.lastIndexOf('/') + 1)}` : to;
-    if (isFile(host.disk, from)) {
-      copyFile(host, from, goal);
+    const keepsLink = (move || flags.has('a')) && host.disk.readLink(from) !== undefined;
+    if (keepsLink || isFile(host.disk, from)) {
+      (keepsLink ? copyEntry : copyFile)(host, from, goal);
       if (move) {
         host.disk.remove(from);
         keepFolder(host, from);
       }
     } else if (isFolder(host.disk, from) && (move || flags.has('r') || flags.has('R') || flags.has('a'))) {
-      for (const file of host.disk.list(from)) copyFile(host, file, goal + file.slice(from.length));
+      for (const file of host.disk.list(from)) copyEntry(host, file, goal + file.slice(from.length));
       if (move) {
         removeTree(host, from);
         keepFolder(host, from);
@@ -238,6 +254,7 @@ const touch = simple('touch', (host, args) => {
   for (const operand of getopt(args, 'd:t:').operands) {
     const path = absolutePath(host, operand);
     if (!exists(host.disk, path)) host.disk.write(path, '');
+    else if (host.disk.readText(path) !== undefined) host.disk.write(path, host.disk.read(path));
   }
   return 0;
 });
@@ -302,6 +319,7 @@ function statText(host: Host, path: string, shown: string, format: string): stri
     g: String(gid),
     G: ownerText(gid),
     n: shown,
+    Y: String(Math.floor((host.clock.wallMs() - host.disk.ageMs(path)) / 1000)),
     s: String(usedBytes(host.disk, path)),
     F: isFile(host.disk, path) ? 'regular file' : 'directory',
   };
@@ -340,7 +358,6 @@ export const fileTools: readonly Program[] = [
   simple('cp', (host, args) => copy(host, 'cp', args, false)),
   simple('mv', (host, args) => copy(host, 'mv', args, true)),
   chmod,
-  simple('chown', () => 0),
   // The terminal scrolls, so a pager has nothing to do.
   { ...cat, name: 'less' },
   { ...cat, name: 'more' },

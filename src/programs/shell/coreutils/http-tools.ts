@@ -1,11 +1,13 @@
 // curl and wget.
+import { encodeBase64 } from '../../../api/meta/base64.ts';
 import type { Host } from '../../../kernel/host.ts';
 import { NetworkError } from '../../../kernel/network/network-error.ts';
 import type { Task } from '../../../kernel/task.ts';
-import { DnsError, resolve } from '../../../wire/dns-resolver.ts';
+import { DnsError, isAddress, resolve } from '../../../wire/dns-resolver.ts';
 import { HttpClient } from '../../../wire/http-client.ts';
 import { formatBody, formatReason, formatResponseHead } from '../../../wire/http-text.ts';
 import type { HttpRequest, HttpResponse } from '../../../wire/http.ts';
+import { explainNoInternet } from '../../../wire/no-internet.ts';
 import { absolutePath, readFileText } from '../files.ts';
 import { applet, getopt } from './applet.ts';
 import { CurlError, curlIdentity } from './curl-tls.ts';
@@ -111,6 +113,7 @@ export const curl = applet('curl', function* (host, args) {
     '--max-time': '-m',
     '--write-out': '-w',
     '--user-agent': '-A',
+    '--user': '-u',
   };
   // The curl image's entry point takes both `curl -s x` and `-s x`.
   const { flags, values, operands } = curlOptions((args[0] === 'curl' ? args.slice(1) : args).map((arg) => long[arg] ?? arg));
@@ -125,6 +128,7 @@ export const curl = applet('curl', function* (host, args) {
     return 3;
   }
   const headers: Record<string, string> = { 'user-agent': 'curl/8.16.0', accept: '*/*' };
+  for (const login of values.get('u') ?? []) headers['authorization'] = `Basic ${encodeBase64(login)}`;
   for (const header of values.get('H') ?? [])
     headers[header.slice(0, header.indexOf(':')).trim().toLowerCase()] = header.slice(header.indexOf(':') + 1).trim();
   const data = values.get('d')?.join('&');
@@ -164,7 +168,9 @@ export const curl = applet('curl', function* (host, args) {
         },
       );
     } catch (error) {
-      return curlFailure(error, url, Math.round(host.clock.nowMs() - startedMs), fail);
+      const code = curlFailure(error, url, Math.round(host.clock.nowMs() - startedMs), fail);
+      if (!silent && isUnreachable(error, url)) host.output.error(explainNoInternet(url.host));
+      return code;
     }
     const location: string | undefined = fetched.response.headers['location'];
     if (!flags.has('L') || location === undefined || fetched.response.status < 300 || fetched.response.status >= 400 || hops > 20) break;
@@ -250,10 +256,13 @@ function curlOptions(args: readonly string[]): { flags: Set<string>; values: Map
   return { flags, values, operands };
 }
 
+/** Whether the name is unknown, or the address was given and did not answer. A name server that times out is the cluster's own fault. */
+const isUnreachable = (error: unknown, { host }: Url): boolean => (error instanceof DnsError ? !error.isTimeout : isAddress(host));
+
 function curlFailure(error: unknown, url: Url, elapsedMs: number, fail: (code: number, text: string) => number): number {
   if (error instanceof CurlError) return fail(error.code, error.message);
   if (error instanceof DnsError)
-    return error.isNotFound
+    return !error.isTimeout
       ? fail(6, `Could not resolve host: ${url.host}`)
       : fail(28, `Resolving timed out after ${elapsedMs} milliseconds`);
   if (!(error instanceof NetworkError)) throw error;
@@ -299,6 +308,7 @@ export const wget = applet('wget', function* (host, args) {
       const reasons: Record<string, string> = { ECONNREFUSED: 'Connection refused', ECONNRESET: 'Connection reset by peer' };
       host.output.error(`wget: can't connect to remote host (${url.host}): ${reasons[error.code] ?? 'No route to host'}\n`);
     } else host.output.error(`wget: ${error instanceof Error ? error.message : String(error)}\n`);
+    if (isUnreachable(error, url)) host.output.error(explainNoInternet(url.host));
     return 1;
   }
   const { response } = fetched;

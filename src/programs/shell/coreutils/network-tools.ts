@@ -1,9 +1,10 @@
-// nslookup, dig, getent, ping and nc, and the list of all network tools.
+// nslookup, dig, getent, ping, nc and telnet, and the list of all network tools.
 import { NetworkError } from '../../../kernel/network/network-error.ts';
 import type { Connection, Host, Program } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { DnsError, isAddress, lookUp, parseResolvConf, resolve, reverseName } from '../../../wire/dns-resolver.ts';
 import type { DnsQuery } from '../../../wire/dns.ts';
+import { explainNoInternet } from '../../../wire/no-internet.ts';
 import { applet, getopt } from './applet.ts';
 import { curl, wget } from './http-tools.ts';
 
@@ -44,6 +45,7 @@ const nslookup = applet('nslookup', function* (host, args) {
     host.output.write(
       error.isNotFound ? `** server can't find ${name}: NXDOMAIN\n\n` : `;; connection timed out; no servers could be reached\n\n`,
     );
+    if (error.isNotFound) host.output.error(explainNoInternet(name));
     return 1;
   }
 });
@@ -86,7 +88,7 @@ const ping = applet('ping', function* (host, args) {
     address = (yield* resolve(host, name))[0] as string;
   } catch (error) {
     if (!(error instanceof DnsError)) throw error;
-    host.output.error(`ping: bad address '${name}'\n`);
+    host.output.error(`ping: bad address '${name}'\n${error.isTimeout ? '' : explainNoInternet(name)}`);
     return 1;
   }
   host.output.write(`PING ${name} (${address}): 56 data bytes\n`);
@@ -112,6 +114,7 @@ const ping = applet('ping', function* (host, args) {
   host.output.write(
     `\n--- ${name} ping statistics ---\n${sent} packets transmitted, ${received} packets received, ${lossPercent}% packet loss\n`,
   );
+  if (received === 0 && isAddress(name)) host.output.error(explainNoInternet(name));
   return received > 0 ? 0 : 1;
 });
 
@@ -181,12 +184,43 @@ const nc = applet('nc', function* (host, args) {
     if (flags.has('u') && !flags.has('z') && error instanceof NetworkError && error.code === 'ECONNREFUSED')
       yield* host.clock.sleep(Number(values.get('w') ?? 1) * 1000);
     else if (error instanceof DnsError) host.output.error(`nc: bad address '${name}'\n`);
-    else if (error instanceof NetworkError) {
-      const reasons: Record<string, string> = { ECONNREFUSED: 'Connection refused', ETIMEDOUT: 'Operation timed out' };
-      host.output.error(`nc: ${name} (${port}): ${reasons[error.code] ?? 'Host is unreachable'}\n`);
-    } else throw error;
+    else if (error instanceof NetworkError) host.output.error(`nc: ${name} (${port}): ${reasonOf(error)}\n`);
+    else throw error;
     return 1;
   }
 });
 
-export const networkTools: readonly Program[] = [curl, wget, nslookup, dig, ping, nc, getent];
+/** As BusyBox's, without option negotiation. */
+const telnet = applet('telnet', function* (host, [name = '', port = '23']) {
+  let address = name;
+  try {
+    address = (yield* resolve(host, name))[0] as string;
+    const connection = yield* host.network.dial(`${address}:${port}`, { family: 'data', timeoutMs: 130_000 });
+    host.output.write(`Connected to ${name}\n`);
+    try {
+      const { index } = yield* host.tasks.race(receiveAll(host, connection), sendInput(host, connection));
+      if (index === 0) host.output.write('Connection closed by foreign host\n');
+      return index === 0 ? 1 : 0;
+    } finally {
+      connection.close();
+    }
+  } catch (error) {
+    if (error instanceof DnsError) host.output.error(`telnet: bad address '${name}'\n`);
+    else if (error instanceof NetworkError) host.output.error(`telnet: can't connect to remote host (${address}): ${reasonOf(error)}\n`);
+    else throw error;
+    return 1;
+  }
+});
+
+/** After the end of the input it leaves a second for the answer. */
+function* sendInput({ input, clock }: Host, connection: Connection): Task<void> {
+  for (let chunk = yield* input.read(); chunk !== undefined; chunk = yield* input.read()) connection.send(chunk);
+  yield* clock.sleep(1000);
+}
+
+function reasonOf({ code }: NetworkError): string {
+  const reasons: Record<string, string> = { ECONNREFUSED: 'Connection refused', ETIMEDOUT: 'Operation timed out' };
+  return reasons[code] ?? 'Host is unreachable';
+}
+
+export const networkTools: readonly Program[] = [curl, wget, nslookup, dig, ping, nc, telnet, getent];

@@ -1,8 +1,8 @@
-// ps, pgrep, pkill, pidof, free and nproc. A container sees its own processes, but the memory and processors of the whole machine.
+// ps, top, pgrep, pkill, pidof, free and nproc. A container sees its own processes, but the memory and processors of the whole machine.
 import type { Host, Program } from '../../../kernel/host.ts';
 import type { VisibleProcess } from '../../../kernel/proc.ts';
 import { parseSignal } from '../kill-builtin.ts';
-import { getopt, simple } from './applet.ts';
+import { applet, getopt, simple } from './applet.ts';
 
 const commandLine = ({ command, args }: VisibleProcess): string => [command.replace(/^images\//, ''), ...args].join(' ');
 
@@ -16,6 +16,30 @@ const ps = simple('ps', ({ proc, output }) => {
     const seconds = Math.floor(each.cpuMs / 1000);
     const time = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
     row(each.pid, each.parentPid, each.uid === 0 ? 'root' : `${each.uid}`, each.isFrozen ? 'T' : 'S', time, commandLine(each));
+  }
+  return 0;
+});
+
+/** Always as with `-b`. Each table shows the processor time used since the one before; the first, that of half a second. */
+const top = applet('top', function* ({ proc, clock, output }, args) {
+  const { values } = getopt(args, 'n:d:');
+  for (let round = 0; round < Number(values.get('n') ?? Infinity); round++) {
+    const before = new Map(proc.processes().map(({ pid, cpuMs }) => [pid, cpuMs]));
+    const waitMs = round === 0 ? 500 : Number(values.get('d')) * 1000 || 5000;
+    yield* clock.sleep(waitMs);
+    const { memoryBytes, usedBytes } = proc.hardware();
+    const row = (cells: readonly (string | number)[], command: string): void =>
+      output.write(`${cells.map((cell) => `${cell}`.padStart(7)).join(' ')} ${command}\n`);
+    output.write(
+      `${round === 0 ? '' : '\n'}Mem: ${Math.floor(usedBytes / 1024)}K used, ${Math.max(0, Math.floor((memoryBytes - usedBytes) / 1024))}K free\n`,
+    );
+    row(['PID', 'PPID', 'USER', 'STAT', 'RSS', '%MEM', '%CPU'], 'COMMAND');
+    const share = ({ pid, cpuMs }: VisibleProcess): number => (100 * (cpuMs - (before.get(pid) ?? 0))) / waitMs;
+    for (const each of [...proc.processes()].sort((a, b) => share(b) - share(a))) {
+      const memory = [`${Math.round(each.memoryBytes / 2 ** 20)}m`, ((100 * each.memoryBytes) / memoryBytes).toFixed(1)];
+      const owner = each.uid === 0 ? 'root' : each.uid;
+      row([each.pid, each.parentPid, owner, each.isFrozen ? 'T' : 'S', ...memory, share(each).toFixed(1)], commandLine(each));
+    }
   }
   return 0;
 });
@@ -56,6 +80,7 @@ const free = simple('free', ({ proc, output }, args) => {
 
 export const processTools: readonly Program[] = [
   ps,
+  top,
   pkill,
   free,
   simple('pgrep', (host, args) => printPids(host, args, '\n')),
