@@ -3,6 +3,7 @@ import type { ContainerConfig } from '../../wire/cri.ts';
 import { standIn } from '../images/image-content.ts';
 import { findImageProgram } from '../images/image-facts.ts';
 import type { StoredImage } from './image-store.ts';
+import { addInterpreter, type ContainerFiles } from './script-command.ts';
 
 export type CommandDecision =
   { readonly program: string; readonly args: readonly string[]; readonly argv0?: string } | { readonly problem: string };
@@ -12,6 +13,7 @@ export function decideCommand(
   image: StoredImage,
   config: Pick<ContainerConfig, 'command' | 'args'>,
   exists: (program: string) => boolean,
+  files?: ContainerFiles,
 ): CommandDecision {
   const { command, args } = config;
   const isCommand = image.commandOnly === true || (image.wrapped === true && args[0]?.startsWith('-') === false);
@@ -19,7 +21,9 @@ export function decideCommand(
     const given = args.length > 0 ? args : image.args;
     return exists(image.program) ? { program: image.program, args: given } : { problem: notFound(image.program) };
   }
-  const [first = '', ...rest] = skipWrappers(image, [...command, ...args]);
+  const words = files === undefined ? [...command, ...args] : addInterpreter(files, [...command, ...args]);
+  if ('problem' in words) return words;
+  const [first = '', ...rest] = skipWrappers(image, words);
   const program = findProgram(image, first, exists);
   return program === undefined ? { problem: notFound(first) } : { program, args: rest, argv0: first };
 }

@@ -75,9 +75,11 @@ export class Containers {
     if (found === undefined)
       throw new RpcFailure('NotFound', `failed to get image from containerd "${config.image}": image "${config.image}": not found`);
     const isStandIn = this.#config.instant && found.image.program === this.#config.instantProgram;
+    const workingDir = config.workingDir ?? found.image.workingDir;
+    const files = { disk: this.#host.disk, mounts: config.mounts, imageFiles: found.image.files, workingDir };
     const command = isStandIn
       ? { program: found.image.program, args: [] }
-      : decideCommand(found.image, config, (program) => this.#host.os.hasProgram(program));
+      : decideCommand(found.image, config, (program) => this.#host.os.hasProgram(program), files);
     this.#rejectDuplicate(sandbox, config);
     yield* simulateLatency(this.#host, this.#config, 20, 20);
     const id = this.#host.random.hex(64);
@@ -97,11 +99,11 @@ export class Containers {
       args: 'problem' in command ? [] : command.args,
       ...definedFields({ argv0: 'problem' in command || command.argv0 === undefined ? undefined : command.argv0 }),
       imageEnv: found.image.env ?? {},
-      workingDir: config.workingDir ?? found.image.workingDir,
+      workingDir,
       imageFiles: found.image.files,
       ...imageUserOf(found.image, config),
       ...imageGroupsOf(found.image, config),
-      ...(isStandIn ? {} : computeImageFacts(this.#host.disk, found.image, config, command)),
+      ...(isStandIn ? {} : computeImageFacts(files, found.image, config, command)),
       image: found.name,
       imageRef: imageReference(found.name, found.image),
       state: 'CONTAINER_CREATED',

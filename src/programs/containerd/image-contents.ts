@@ -6,6 +6,7 @@ import { standIn, standInUser } from '../images/image-content.ts';
 import type { ImageFacts } from '../images/image-facts.ts';
 import type { CommandDecision } from './command.ts';
 import type { StoredImage } from './image-store.ts';
+import { type ContainerFiles, readFile } from './script-command.ts';
 import { parseAccounts } from '../images/accounts.ts';
 
 export function imageUserOf(image: StoredImage, config: ContainerConfig): { readonly imageUser?: number } {
@@ -22,7 +23,7 @@ export function imageGroupsOf({ files, user }: StoredImage, { runAsUser }: Conta
 }
 
 export function computeImageFacts(
-  disk: Disk,
+  files: ContainerFiles,
   image: StoredImage,
   config: ContainerConfig,
   command: CommandDecision,
@@ -34,7 +35,7 @@ export function computeImageFacts(
     imageFacts: {
       image: config.image,
       ...definedFields({ programs, server, exposedPorts, isStandIn: isStandIn || undefined, expected: config.expected }),
-      servers: findServers(words, (path) => readMounted(disk, config, path) ?? image.files?.[path]),
+      servers: findServers(words, (path) => readFile(files, path).text),
     },
   };
 }
@@ -48,10 +49,13 @@ const nameOf = (word: string): string => word.slice(word.lastIndexOf('/') + 1);
 export function findServers(words: readonly string[], readScript: (path: string) => string | undefined): readonly string[] {
   const [first = standIn, ...rest] = words;
   if (!['sh', 'bash', 'ash'].includes(nameOf(first))) return [nameOf(first)];
-  const at = rest.findIndex((word) => !/^[-+]/.test(word));
+  const at = rest.findIndex((word, index) => !/^[-+]/.test(word) && !/^[-+][a-z]*o$/.test(rest[index - 1] ?? ''));
   if (at < 0) return [];
-  const isInline = /^-[a-z]*c$/.test(rest[at - 1] ?? '');
-  return serversOfScript((isInline ? rest[at] : readScript(rest[at] as string)) ?? '');
+  const isInline = rest.slice(0, at).some((word) => /^-[a-z]*c[a-z]*$/.test(word));
+  const text = rest[at] as string;
+  // `-c /scripts/start.sh` runs a script file too.
+  const script = isInline && !/^\/\S+$/.test(text) ? text : readScript(text);
+  return serversOfScript(script ?? (isInline ? text : ''));
 }
 
 function serversOfScript(script: string): readonly string[] {
@@ -66,13 +70,6 @@ function serversOfScript(script: string): readonly string[] {
     if (name !== '') commands.push({ name: nameOf(name), isInBackground: parts[at + 1] === '&' });
   }
   return commands.filter(({ isInBackground }, at) => isInBackground || at === commands.length - 1).map(({ name }) => name);
-}
-
-function readMounted(disk: Disk, config: ContainerConfig, path: string): string | undefined {
-  const mount = config.mounts.find(
-    ({ containerPath }) => path === containerPath || path.startsWith(`${containerPath.replace(/\/$/, '')}/`),
-  );
-  return mount === undefined ? undefined : disk.readText(mount.hostPath + path.slice(mount.containerPath.replace(/\/$/, '').length));
 }
 
 /** Creates the files that the command copies out of the image. */

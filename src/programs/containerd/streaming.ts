@@ -7,6 +7,7 @@ import type { StreamReply } from '../../wire/http-server.ts';
 import { standIn } from '../images/image-content.ts';
 import { type ImageFacts, imageVariable } from '../images/image-facts.ts';
 import { findProgram, notFound } from './command.ts';
+import { addInterpreter } from './script-command.ts';
 import type { ContainerdEvent } from './events.ts';
 import { RpcFailure } from './rpc-failure.ts';
 import type { Runtime } from './runtime.ts';
@@ -26,17 +27,19 @@ function spawnInside(
   { withInput = false, tty = false, isDeclared = false },
 ) {
   const { record, pod, options } = runtime.containers.processSpecOf(containerId);
-  const [first = '', ...args] = cmd;
+  const { imageFiles, workingDir, config } = record;
+  const words = addInterpreter({ disk: runtime.host.disk, mounts: config.mounts, imageFiles, workingDir, root: options.root }, cmd);
+  const [first = '', ...args] = 'problem' in words ? [] : words;
   const name = first.slice(first.lastIndexOf('/') + 1);
   const facts = record.imageFacts ?? {};
   const found = findProgram(facts, first, (each) => runtime.host.os.hasProgram(each));
   const isNamed = isDeclared || [...record.config.command, ...record.config.args].some((word) => word === first);
   const program = found === standIn && !isNamed ? undefined : found;
-  if (program === undefined) {
+  if (program === undefined || 'problem' in words) {
     throw new RpcFailure(
       'Unknown',
       `failed to exec in container: failed to start exec "${runtime.host.random.hex(64)}": OCI runtime exec failed: ` +
-        `exec failed: unable to start container process: ${notFound(first)}: unknown`,
+        `exec failed: unable to start container process: ${'problem' in words ? words.problem : notFound(first)}: unknown`,
     );
   }
   runtime.host.trace.emit<ContainerdEvent>({ type: 'containerd.exec', id: containerId, command: cmd });
