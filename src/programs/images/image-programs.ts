@@ -6,7 +6,8 @@ import { podinfoPrograms } from './apps/podinfo.ts';
 import { stress, vishStress } from './apps/stress.ts';
 import { votingApp } from './apps/voting-app.ts';
 import { webApps } from './apps/web-apps.ts';
-import { mongoPrograms } from './data/mongo.ts';
+import { mongod } from './data/mongo.ts';
+import { mongoShells } from './data/mongo-shell.ts';
 import { mysqlPrograms } from './data/mysql.ts';
 import { postgresPrograms } from './data/postgres.ts';
 import { queuePrograms } from './data/queues.ts';
@@ -18,7 +19,8 @@ export const imagePrograms: readonly Program[] = [
   ...redisPrograms,
   ...postgresPrograms,
   ...mysqlPrograms,
-  ...mongoPrograms,
+  mongod,
+  ...mongoShells,
   ...queuePrograms,
   ...zookeeperPrograms,
   ...interpreters,

@@ -5,16 +5,19 @@ import { NetworkError } from '../../../kernel/network/network-error.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { DnsError } from '../../../wire/dns-resolver.ts';
 import { imageProgram } from '../image-content.ts';
+import { askPassword, readVariable, runInitScripts, withVersion } from './entry-point.ts';
+import { dumpForMysql } from './sql-dump.ts';
 import { SessionClient } from './session-server.ts';
 import type { SqlResult } from './sql-engine.ts';
-import { isOwnAddress, type StoredData, serveSql, type SqlAnswer, type SqlQuestion } from './sql-server.ts';
+import { isLoopback, type StoredData, serveSql, type SqlAnswer, type SqlQuestion } from './sql-server.ts';
 import { SqlSyntaxError, type Value } from './sql-syntax.ts';
 
 const protocol = 'mysql';
-const path = '/var/lib/mysql/ibdata1';
+const systemDatabases = ['information_schema', 'mysql', 'performance_schema', 'sys'];
 
 /** MariaDB's image takes its variables by both names. */
-const variable = ({ env }: Host, name: string): string | undefined => env[`MYSQL_${name}`] ?? env[`MARIADB_${name}`];
+const variable = (host: Host, name: string): string | undefined =>
+  readVariable(host, `MYSQL_${name}`) ?? readVariable(host, `MARIADB_${name}`);
 
 function initialise(host: Host): StoredData | undefined {
   const root = variable(host, 'ROOT_PASSWORD') ?? '';
@@ -22,11 +25,10 @@ function initialise(host: Host): StoredData | undefined {
     (name) => (variable(host, name) ?? '') !== '',
   );
   if (root === '' && !mayBeOpen) return undefined;
-  const names = ['information_schema', 'mysql', 'performance_schema', 'sys'];
   const database = variable(host, 'DATABASE');
   const user = variable(host, 'USER');
   return {
-    databases: Object.fromEntries([...names, ...(database === undefined ? [] : [database])].map((name) => [name, {}])),
+    databases: Object.fromEntries([...systemDatabases, ...(database === undefined ? [] : [database])].map((name) => [name, {}])),
     accounts: { root, ...(user === undefined ? {} : { [user]: variable(host, 'PASSWORD') ?? '' }) },
   };
 }
@@ -42,7 +44,9 @@ const serverNamed = (name: string): Program => ({
       host.output.error(`${formatMicroTime(host.clock.wallMs())} 0 [System] [${code}] [Server] ${text}\n`);
     host.usage.memoryBytes = 380_000_000;
     note('Note', `Entrypoint script for ${product} Server ${version} started.`);
+    const path = `${/--datadir=(\S+)/.exec(args.join(' '))?.[1] ?? '/var/lib/mysql'}/ibdata1`;
     let kept = host.disk.read(path) as StoredData | undefined;
+    const isNew = kept === undefined;
     if (kept === undefined) {
       kept = initialise(host);
       if (kept === undefined) {
@@ -64,6 +68,10 @@ const serverNamed = (name: string): Program => ({
         `Version: '${version}'  socket: '/var/run/mysqld/mysqld.sock'  port: 3306  ${product} Server.`,
     );
     const serverId = /--server-id=(\d+)/.exec(args.join(' '))?.[1] ?? /^\s*server-id\s*=\s*(\d+)/m.exec(configOf(host))?.[1] ?? '1';
+    if (isNew) {
+      const env = { ...host.env, MYSQL_PWD: kept.accounts['root'] ?? '', MYSQL_DATABASE: variable(host, 'DATABASE') ?? '' };
+      host.tasks.spawn('init scripts', runInitScripts(host, { '.sql': 'mysql -uroot $MYSQL_DATABASE < "$0"' }, env));
+    }
     return yield* serveSql(host, {
       protocol,
       port: 3306,
@@ -104,7 +112,7 @@ const serverNamed = (name: string): Program => ({
       },
       refuse({ user, password, database }, remote, reason) {
         if (reason === 'database') return `ERROR 1049 (42000): Unknown database '${database ?? ''}'`;
-        const from = isOwnAddress(host, remote) ? 'localhost' : remote.slice(0, remote.lastIndexOf(':'));
+        const from = isLoopback(remote) ? 'localhost' : remote.slice(0, remote.lastIndexOf(':'));
         return `ERROR 1045 (28000): Access denied for user '${user}'@'${from}' (using password: ${password === undefined ? 'NO' : 'YES'})`;
       },
       onTerminate: () => log('MY-010910', `/usr/sbin/mysqld: Shutdown complete (mysqld ${version})  ${product} Server.`),
@@ -135,6 +143,14 @@ function readTarget(args: readonly string[], env: Host['env']): Target {
   const values = new Map<string, string>();
   const flags = new Set<string>();
   const operands: string[] = [];
+  // `-sNe` is `-sN -e`.
+  args = args.flatMap(
+    (arg) =>
+      /^(-[sNBtvrA]+)([hPueDp].*)$/s
+        .exec(arg)
+        ?.slice(1)
+        .map((part, at) => (at === 0 ? part : `-${part}`)) ?? arg,
+  );
   for (let at = 0; at < args.length; at++) {
     const arg = args[at] as string;
     const [, name = '', value] = /^--([\w-]+)(?:=([\s\S]*))?$/.exec(arg) ?? [];
@@ -143,10 +159,11 @@ function readTarget(args: readonly string[], env: Host['env']): Target {
     else if (letter === 'p') {
       const password = name === '' ? arg.slice(2) : value;
       if (password !== undefined && password !== '') values.set('p', password);
+      else flags.add('p');
     } else if (letter !== '' && 'hPueD'.includes(letter)) {
       const attached = name === '' ? arg.slice(2) : (value ?? '');
       values.set(letter, attached === '' ? (args[++at] ?? '') : attached);
-    } else flags.add(name === '' ? letter : name);
+    } else for (const flag of name === '' ? arg.slice(1) : [name]) flags.add(flag);
   }
   const database = values.get('D');
   return {
@@ -180,9 +197,10 @@ function* connect(host: Host, target: Target, database?: string): Task<SessionCl
 const clientNamed = (name: string): Program => ({
   name: imageProgram(name),
   *main(host, args) {
-    const target = readTarget(args, host.env);
+    let target = readTarget(args, host.env);
     const isTerminal = host.env['TERRARIUM_TTY'] !== undefined;
-    if (target.password !== undefined && name === 'mysql')
+    if (target.flags.has('p')) target = { ...target, password: yield* askPassword(host, 'Enter password: ') };
+    else if (target.password !== host.env['MYSQL_PWD'] && name === 'mysql')
       host.output.error('mysql: [Warning] Using a password on the command line interface can be insecure.\n');
     const client = yield* connect(host, target, target.operands[0]);
     if (typeof client === 'string') {
@@ -204,10 +222,10 @@ const clientNamed = (name: string): Program => ({
       for (let chunk = yield* host.input.read(); chunk !== undefined; chunk = yield* host.input.read()) {
         text += chunk;
         if (/^\s*(exit|quit|\\q);?\s*$/.test(text)) return 0;
-        if (!/;\s*$/.test(text)) continue;
-        if (!(yield* run(text)) && !isTerminal) return 1;
+        if (!isTerminal || !/;\s*$/.test(text)) continue;
+        yield* run(text);
         text = '';
-        if (isTerminal) host.output.write('mysql> ');
+        host.output.write('mysql> ');
       }
       return text.trim() === '' || (yield* run(text)) ? 0 : 1;
     } finally {
@@ -243,14 +261,14 @@ const adminNamed = (name: string): Program => ({
     const client = yield* connect(host, target);
     const isRefused = typeof client === 'string' && client.includes('Access denied');
     if (typeof client !== 'string') client.close();
-    else if (!isRefused || target.operands[0] !== 'ping') {
+    else {
       const reason = client.replace(/^ERROR \d+ \(\w+\): /, '');
       host.output.error(`${name}: connect to server at '${target.name}' failed\nerror: '${reason}'\n`);
       if (!isRefused && target.name === 'localhost')
         host.output.error("Check that mysqld is running and that the socket: '/var/run/mysqld/mysqld.sock' exists!\n");
-      return 1;
+      // A server that rejects the password still counts as alive.
+      return isRefused && target.operands[0] === 'ping' ? 0 : 1;
     }
-    // A server that rejects the password still counts as alive.
     if (target.operands[0] === 'ping') host.output.write('mysqld is alive\n');
     else if (target.operands[0] === 'status') host.output.write('Uptime: 60  Threads: 2  Questions: 5  Slow queries: 0\n');
     return 0;
@@ -266,14 +284,18 @@ const dumpNamed = (name: string): Program => ({
       host.output.error(`${name}: Got error: ${client.replace(/^ERROR (\d+) \(\w+\)/, '$1')} when trying to connect\n`);
       return 2;
     }
-    const { tables = [] } = yield* client.ask({ sql: '' }, 'dump');
-    for (const table of tables) {
-      const { results } = yield* client.ask({ sql: `SELECT * FROM ${table}` }, `dump ${table}`);
-      const rows = (results[0]?.rows ?? []).map(
-        (row) => `(${row.map((value) => (typeof value === 'string' ? `'${value}'` : (value ?? 'NULL'))).join(',')})`,
-      );
-      if (rows.length > 0) host.output.write(`INSERT INTO \`${table}\` VALUES ${rows.join(',')};\n`);
+    const { databases = {} } = yield* client.ask({ dump: true }, 'dump');
+    const isAll = target.flags.has('A') || target.flags.has('all-databases');
+    const isWhole = isAll || target.flags.has('B') || target.flags.has('databases');
+    const named = isAll ? Object.keys(databases).filter((each) => !systemDatabases.includes(each)) : target.operands;
+    const onlyTables = isWhole ? [] : named.slice(1);
+    host.output.write(`-- MySQL dump 10.13\n--\n-- Host: ${target.name}    Database: ${target.operands[0] ?? ''}\n\n`);
+    for (const database of isWhole ? named : named.slice(0, 1)) {
+      if (isWhole) host.output.write(`CREATE DATABASE IF NOT EXISTS \`${database}\`;\n\nUSE \`${database}\`;\n\n`);
+      for (const [title, table] of Object.entries(databases[database] ?? {}))
+        if (onlyTables.length === 0 || onlyTables.includes(title)) host.output.write(dumpForMysql(title, table));
     }
+    host.output.write('-- Dump completed\n');
     client.close();
     return 0;
   },
@@ -294,4 +316,4 @@ export const mysqlPrograms: readonly Program[] = [
   ...['mysqladmin', 'mariadb-admin'].map(adminNamed),
   ...['mysqldump', 'mariadb-dump'].map(dumpNamed),
   healthcheck,
-];
+].map(withVersion((name, version) => `${name}  Ver ${version} for Linux on x86_64`));

@@ -5,10 +5,12 @@ import { NetworkError } from '../../../kernel/network/network-error.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { DnsError } from '../../../wire/dns-resolver.ts';
 import { imageProgram } from '../image-content.ts';
+import { askPassword, readVariable, runInitScripts, withVersion } from './entry-point.ts';
+import { dumpForPostgres, replaceCopies } from './sql-dump.ts';
 import { connectProblem } from './redis.ts';
 import { SessionClient } from './session-server.ts';
 import type { SqlResult } from './sql-engine.ts';
-import { type StoredData, serveSql, type SqlAnswer, type SqlQuestion } from './sql-server.ts';
+import { isLoopback, type StoredData, serveSql, type SqlAnswer, type SqlQuestion } from './sql-server.ts';
 import { SqlSyntaxError, type Value } from './sql-syntax.ts';
 
 const protocol = 'postgres';
@@ -28,18 +30,38 @@ const withoutPassword = `Error: Database is uninitialized and superuser password
 const stamp = (host: Host): string => `${formatMicroTime(host.clock.wallMs()).slice(0, 23).replace('T', ' ')} UTC`;
 
 /** Initializes an empty data folder from the environment, as the image's entry point does. Returns undefined without a password. */
-function initialise({ env }: Host): StoredData | undefined {
-  const password = env['POSTGRES_PASSWORD'] ?? '';
+function initialise(host: Host): StoredData | undefined {
+  const { env } = host;
+  const password = readVariable(host, 'POSTGRES_PASSWORD') ?? '';
   if (password === '' && env['POSTGRES_HOST_AUTH_METHOD'] !== 'trust') return undefined;
-  const user = env['POSTGRES_USER'] ?? 'postgres';
-  const databases = Object.fromEntries(['postgres', 'template0', 'template1', env['POSTGRES_DB'] ?? user].map((name) => [name, {}]));
-  return { databases, accounts: { [user]: password } };
+  const user = readVariable(host, 'POSTGRES_USER') ?? 'postgres';
+  const databases = Object.fromEntries(
+    ['postgres', 'template0', 'template1', readVariable(host, 'POSTGRES_DB') ?? user].map((name) => [name, {}]),
+  );
+  // Bitnami's image keeps the user postgres beside the one that it creates.
+  const admin = readVariable(host, 'POSTGRES_POSTGRES_PASSWORD');
+  return { databases, accounts: { [user]: password, ...(admin === undefined || admin === '' ? {} : { postgres: admin }) } };
 }
 
 /** Since 18 each major version has a folder of its own. */
 function dataFolder(version: string): string {
   const major = Number(version.split('.')[0]);
   return major < 18 ? '/var/lib/postgresql/data' : `/var/lib/postgresql/${major}/docker`;
+}
+
+/** Starts once the server listens. */
+function* finishInitialising(host: Host): Task<void> {
+  const user = readVariable(host, 'POSTGRES_USER') ?? 'postgres';
+  const database = readVariable(host, 'POSTGRES_DB') ?? user;
+  const login = { POSTGRES_USER: user, POSTGRES_DB: database, PGPASSWORD: readVariable(host, 'POSTGRES_PASSWORD') ?? '' };
+  yield* runInitScripts(host, { '.sql': 'psql -U "$POSTGRES_USER" -d "$POSTGRES_DB" -f "$0"' }, { ...host.env, ...login });
+  host.output.write('\nPostgreSQL init process complete; ready for start up.\n\n');
+}
+
+/** As in the image's pg_hba.conf: the socket and the loopback address are trusted, and the pod's own address is not. */
+function isTrusted({ env }: Host, remote: string): boolean {
+  if (env['POSTGRES_HOST_AUTH_METHOD'] === 'trust') return true;
+  return isLoopback(remote) && !/--auth=(md5|scram)/.test(env['POSTGRES_INITDB_ARGS'] ?? '');
 }
 
 const postgres: Program = {
@@ -59,10 +81,10 @@ const postgres: Program = {
       host.output.write('The files belonging to this database system will be owned by user "postgres".\n');
       yield* host.clock.sleep(1500);
       host.disk.write(path, kept);
-      host.output.write('\nPostgreSQL init process complete; ready for start up.\n\n');
+      host.tasks.spawn('init scripts', finishInitialising(host));
     } else host.output.write('\nPostgreSQL Database directory appears to contain a database; Skipping initialization\n\n');
     const portFlag = args.indexOf('-p');
-    const port = portFlag < 0 ? 5432 : Number(args[portFlag + 1]);
+    const port = Number(portFlag < 0 ? (host.env['PGPORT'] ?? 5432) : args[portFlag + 1]);
     log(`starting PostgreSQL ${version} on x86_64-pc-linux-gnu, 64-bit`);
     log(`listening on IPv4 address "0.0.0.0", port ${port}`);
     log('database system is ready to accept connections');
@@ -72,6 +94,7 @@ const postgres: Program = {
       path,
       kept,
       version,
+      isTrusted: (remote) => isTrusted(host, remote),
       defaultDatabase: ({ user }) => user,
       functions: (login, current) => (name) =>
         (
@@ -99,7 +122,11 @@ const postgres: Program = {
         return `ERROR:  ${texts[error.code]}`;
       },
       refuse: ({ user, database }, _, reason) =>
-        reason === 'password' ? `password authentication failed for user "${user}"` : `database "${database ?? user}" does not exist`,
+        ({
+          user: `role "${user}" does not exist`,
+          password: `password authentication failed for user "${user}"`,
+          database: `database "${database ?? user}" does not exist`,
+        })[reason],
       onTerminate() {
         log('received fast shutdown request');
         log('database system is shut down');
@@ -117,10 +144,8 @@ interface Target {
   readonly flags: ReadonlyMap<string, readonly string[]>;
 }
 
-const flagsWithValue = 'hpUdcftv';
-
 /** `-h db -U app -d shop -c '...'`, long forms, `postgresql://user:password@host:port/database`, and the variables PGHOST and so on. */
-function readTarget(args: readonly string[], env: Host['env']): Target {
+function readTarget(args: readonly string[], env: Host['env'], flagsWithValue = 'hpUdcfvF'): Target {
   const long: Readonly<Record<string, string>> = {
     host: 'h',
     port: 'p',
@@ -129,6 +154,7 @@ function readTarget(args: readonly string[], env: Host['env']): Target {
     command: 'c',
     file: 'f',
     timeout: 't',
+    set: 'v',
   };
   const flags = new Map<string, string[]>();
   const operands: string[] = [];
@@ -154,7 +180,7 @@ function readTarget(args: readonly string[], env: Host['env']): Target {
     host: last('h') ?? env['PGHOST'],
     port: Number(last('p') ?? env['PGPORT'] ?? 5432),
     user: last('U') ?? operands[1] ?? env['PGUSER'] ?? 'root',
-    database: last('d') ?? operands[0] ?? env['PGDATABASE'],
+    database: last('d')?.replace(/^dbname=/, '') ?? operands[0] ?? env['PGDATABASE'],
     password: env['PGPASSWORD'],
     flags,
   };
@@ -165,7 +191,7 @@ const isLocal = (name: string | undefined): boolean => name === undefined || nam
 const pgIsReady: Program = {
   name: imageProgram('pg_isready'),
   *main(host, args) {
-    const target = readTarget(args, host.env);
+    const target = readTarget(args, host.env, 'hpUdt');
     const where = `${isLocal(target.host) ? '/var/run/postgresql' : (target.host as string)}:${target.port}`;
     const say = (text: string): void => (target.flags.has('q') ? undefined : host.output.write(`${where} - ${text}\n`));
     try {
@@ -193,7 +219,10 @@ function* connect(host: Host, target: Target): Task<SessionClient<SqlQuestion, S
     const { error } = yield* client.ask({ login: { user, password, database } }, `login ${user}`);
     if (error === undefined) return client;
     client.close();
-    return `${where} failed: FATAL:  ${error}`;
+    if (password !== undefined || !error.startsWith('password')) return `${where} failed: FATAL:  ${error}`;
+    const typed = yield* askPassword(host, `Password for user ${user}: `);
+    if (typed === undefined) return `${where} failed: fe_sendauth: no password supplied`;
+    return yield* connect(host, { ...target, password: typed });
   } catch (error) {
     if (error instanceof DnsError) return `could not translate host name "${name}" to address: Name or service not known`;
     if (!(error instanceof NetworkError)) throw error;
@@ -237,6 +266,7 @@ function* runPrompt(host: Host, client: SessionClient<SqlQuestion, SqlAnswer>, t
   let text = '';
   for (let chunk = yield* host.input.read(); chunk !== undefined; chunk = yield* host.input.read()) {
     text += chunk;
+    if (!isTerminal) continue;
     if (/^\s*(\\q|exit|quit)\s*$/.test(text)) return 0;
     const [, next] = /^\s*\\c(?:onnect)?\s+(\S+)/.exec(text) ?? [];
     database = next ?? database;
@@ -256,7 +286,10 @@ interface OutputFormat {
 
 /** Whether it succeeded. */
 function* runScript(host: Host, client: SessionClient<SqlQuestion, SqlAnswer>, script: string, look: OutputFormat): Task<boolean> {
-  const sql = script.replace(/^\s*\\c(?:onnect)?\s+(\S+)/m, 'USE $1;').replace(/^\s*\\l.*$/m, 'SHOW databases;');
+  const sql = replaceCopies(script)
+    .replace(/^\s*\\c(?:onnect)?\s+(\S+)/gm, 'USE $1;')
+    .replace(/^\s*\\q\s*$[^]*/m, '')
+    .replace(/^\s*\\l.*$/m, 'SHOW databases;');
   const isTableList = /^\s*\\dt?\b/.test(script);
   const { results, error, tables = [] } = yield* client.ask({ sql: isTableList ? '' : sql }, sql.slice(0, 60));
   if (isTableList) {
@@ -319,19 +352,16 @@ const pgDump: Program = {
       host.output.error(`pg_dump: error: ${client}\n`);
       return 1;
     }
-    const { tables = [] } = yield* client.ask({ sql: '' }, 'dump');
+    const { databases = {} } = yield* client.ask({ dump: true }, 'dump');
     host.output.write('--\n-- PostgreSQL database dump\n--\n\n');
-    for (const table of tables) {
-      const { results } = yield* client.ask({ sql: `SELECT * FROM ${table}` }, `dump ${table}`);
-      const { titles = [], rows = [] } = results[0] ?? {};
-      host.output.write(`COPY public.${table} (${titles.join(', ')}) FROM stdin;\n`);
-      for (const row of rows) host.output.write(`${row.map((value) => value ?? '\\N').join('\t')}\n`);
-      host.output.write('\\.\n\n');
-    }
+    for (const [name, table] of Object.entries(databases[target.database ?? target.user] ?? {}))
+      host.output.write(dumpForPostgres(name, table));
     host.output.write('--\n-- PostgreSQL database dump complete\n--\n');
     client.close();
     return 0;
   },
 };
 
-export const postgresPrograms: readonly Program[] = [postgres, psql, pgIsReady, createdb, pgDump];
+export const postgresPrograms: readonly Program[] = [postgres, psql, pgIsReady, createdb, pgDump].map(
+  withVersion((name, version) => `${name} (PostgreSQL) ${version}`),
+);

@@ -3,6 +3,8 @@ import { formatMicroTime } from '../../../api/meta/time.ts';
 import type { Host, Program } from '../../../kernel/host.ts';
 import { NetworkError } from '../../../kernel/network/network-error.ts';
 import type { Task } from '../../../kernel/task.ts';
+import { formatBody } from '../../../wire/http-text.ts';
+import type { HttpRequest, HttpResponse } from '../../../wire/http.ts';
 import { serveApp } from '../http-app.ts';
 import { imageProgram } from '../image-content.ts';
 import { serveSessions, SessionClient } from './session-server.ts';
@@ -18,7 +20,7 @@ const memcached: Program = {
       protocol: 'memcached',
       port: args.includes('-p') ? port : 11211,
       open: () => () => undefined,
-      onText(text) {
+      openText: () => (text) => {
         const [line = '', value = ''] = text.split(/\r?\n/);
         const [command = '', key = ''] = line.split(' ');
         if (command === 'set') {
@@ -52,55 +54,92 @@ const rabbitServer: Program = {
     yield* host.clock.sleep(3000);
     log('started TCP listener on [::]:5672');
     log('Server startup complete; 4 plugins started.');
+    const queues = new Map<string, number>();
     host.tasks.spawn(
       'management',
       serveApp(
         host,
         [15672],
-        ({ path }) => management(path, version),
+        (request) => manage(request, version, queues),
         () => undefined,
       ),
     );
-    return yield* serveSessions<string, string>(host, { protocol: 'amqp', port: 5672, open: () => () => 'ok' });
+    return yield* serveSessions<'queues', Queues>(host, { protocol: 'amqp', port: 5672, open: () => () => [...queues] });
   },
 };
 
-function management(path: string, version: string) {
-  const isApi = path.startsWith('/api/');
-  const body = isApi
-    ? JSON.stringify({ rabbitmq_version: version, status: 'ok' })
-    : '<!DOCTYPE html>\n<title>RabbitMQ Management</title>\n';
-  return { status: 200, headers: { 'content-type': isApi ? 'application/json' : 'text/html' }, body };
+/** Each queue's name and number of messages. */
+type Queues = readonly (readonly [string, number])[];
+
+/** The management API declares, lists and deletes queues, and counts what is published to them. Every health check passes. */
+function manage({ method, path, body }: HttpRequest, version: string, queues: Map<string, number>): HttpResponse {
+  const json = (value: unknown): HttpResponse => ({
+    status: 200,
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify(value),
+  });
+  if (!path.startsWith('/api/'))
+    return { status: 200, headers: { 'content-type': 'text/html' }, body: '<!DOCTYPE html>\n<title>RabbitMQ Management</title>\n' };
+  if (path.endsWith('/publish')) {
+    const key = /"routing_key"\s*:\s*"([^"]*)"/.exec(formatBody(body))?.[1] ?? '';
+    if (queues.has(key)) queues.set(key, (queues.get(key) ?? 0) + 1);
+    return json({ routed: queues.has(key) });
+  }
+  if (!path.startsWith('/api/queues')) return json({ rabbitmq_version: version, status: 'ok' });
+  if (method === 'GET') return json([...queues].map(([name, messages]) => ({ name, messages, vhost: '/' })));
+  const name = path.slice(path.lastIndexOf('/') + 1);
+  const isNew = !queues.has(name);
+  if (method === 'DELETE') queues.delete(name);
+  else if (isNew) queues.set(name, 0);
+  return { status: isNew ? 201 : 204, headers: {} };
 }
 
-/** Whether a server of ours listens on this port of the container. */
-export function* isUp(host: Host, protocol: string, port: number): Task<boolean> {
+/** Undefined if the broker in this container is not running. */
+function* fetchQueues(host: Host): Task<Queues | undefined> {
   try {
-    (yield* SessionClient.connect(host, protocol, '127.0.0.1', port, 3000)).close();
-    return true;
+    const client = yield* SessionClient.connect<'queues', Queues>(host, 'amqp', '127.0.0.1', 5672, 3000);
+    const queues = yield* client.ask('queues', 'list_queues');
+    client.close();
+    return queues;
   } catch (error) {
-    if (error instanceof NetworkError) return false;
+    if (error instanceof NetworkError) return undefined;
     throw error;
   }
+}
+
+/** The output of a command; undefined for one that is not simulated. */
+function report({ env, hostname }: Host, command: string, queues: Queues): string | undefined {
+  const node = `rabbit@${hostname}`;
+  if (/^check_|^node_health_check$/.test(command)) return `Checking health of node ${node} ...\n`;
+  const rows = queues.length === 0 ? [] : [['name', 'messages'], ...queues];
+  const user = env['RABBITMQ_DEFAULT_USER'] ?? env['RABBITMQ_USERNAME'] ?? 'guest';
+  return new Map(
+    Object.entries({
+      ping: `Will ping ${node}. This only checks if the OS process is running and registered with epmd. Timeout: 60000 ms.\nPing succeeded\n`,
+      status: `Status of node ${node} ...\nRuntime\n\nRabbitMQ version: ${env['TERRARIUM_VERSION'] ?? '4.2.2'}\n`,
+      cluster_status: `Cluster status of node ${node} ...\nBasics\n\nCluster name: ${node}\n\nRunning Nodes\n\n${node}\n`,
+      list_queues: `Timeout: 60.0 seconds ...\nListing queues for vhost / ...\n${rows.map((row) => `${row.join('\t')}\n`).join('')}`,
+      list_users: `Listing users ...\nuser\ttags\n${user}\t[administrator]\n`,
+      list_vhosts: 'Listing vhosts ...\nname\n/\n',
+      await_startup: '',
+    }),
+  ).get(command);
 }
 
 const rabbitToolNamed = (name: string): Program => ({
   name: imageProgram(name),
   *main(host, args) {
-    const command = args.find((arg) => !arg.startsWith('-')) ?? 'help';
-    const node = `rabbit@${host.hostname}`;
-    if (!(yield* isUp(host, 'amqp', 5672))) {
+    const command = args.find((arg, at) => !arg.startsWith('-') && !/^(-[npt]|--node|--timeout)$/.test(args[at - 1] ?? '')) ?? 'help';
+    const queues = yield* fetchQueues(host);
+    if (queues === undefined) {
+      const node = `rabbit@${host.hostname}`;
       host.output.error(
         `Error: unable to perform an operation on node '${node}'. Please see diagnostics information and suggestions below.\n`,
       );
       return 69;
     }
-    if (command === 'ping')
-      host.output.write(
-        `Will ping ${node}. This only checks if the OS process is running and registered with epmd. Timeout: 60000 ms.\nPing succeeded\n`,
-      );
-    else if (command.startsWith('check_')) host.output.write(`Checking health of node ${node} ...\n`);
-    else host.output.write(`Status of node ${node} ...\nRuntime\n\nRabbitMQ version: ${host.env['TERRARIUM_VERSION'] ?? '4.2.2'}\n`);
+    // Hooks call commands such as `stop_app` and `add_user`, and must not fail.
+    host.output.write(report(host, command, queues) ?? `${name} ${command} has no effect in this simulation\n`);
     return 0;
   },
 });

@@ -6,30 +6,34 @@ import { NetworkError } from '../../../kernel/network/network-error.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { DnsError } from '../../../wire/dns-resolver.ts';
 import { imageProgram } from '../image-content.ts';
+import { withVersion } from './entry-point.ts';
 import { readingCommands, RedisStore, type Reply, type SavedKey } from './redis-store.ts';
+import { CommandReader, encodeReply, splitWords } from './resp.ts';
 import { serveSessions, type Session, SessionClient } from './session-server.ts';
 
 const protocol = 'redis';
 type Question = readonly string[];
 
-/** From flags (`--requirepass x`) and a configuration file (`requirepass x`); the last value wins. */
-function readSettings(host: Host, args: readonly string[]): ReadonlyMap<string, string> {
+/** From a configuration file (`requirepass x`), flags (`--requirepass x`) and the files that they include; the last value wins. */
+function readSettings(host: Host, args: readonly string[]): Map<string, string> {
   const settings = new Map<string, string>();
-  const file = args[0]?.startsWith('-') === false ? host.disk.readText(args[0]) : undefined;
-  for (const line of (file ?? '').split('\n')) {
+  const included = new Set<string>();
+  const apply = (line: string): void => {
     const [name = '', ...values] = line.trim().split(/\s+/);
-    if (name !== '' && !name.startsWith('#')) settings.set(name, values.join(' ').replace(/^"(.*)"$/, '$1'));
-  }
-  const flags = args
-    .join(' ')
-    .split(/(?:^|\s)--/)
-    .slice(1);
-  for (const flag of flags) {
-    const [name = '', ...values] = flag.trim().split(/\s+/);
-    settings.set(name, values.join(' ').replace(/^"(.*)"$/, '$1'));
-  }
+    const value = values.join(' ').replace(/^"(.*)"$/, '$1');
+    if (name !== 'include') return void settings.set(name, value);
+    if (included.has(value)) return;
+    included.add(value);
+    for (const each of (host.disk.readText(value) ?? '').split('\n')) if (/^\s*\w/.test(each)) apply(each);
+  };
+  const [file = '', ...flags] = args.join(' ').split(/(?:^|\s)--/);
+  if (file !== '') apply(`include ${file}`);
+  for (const flag of flags) apply(flag);
   return settings;
 }
+
+const noPasswordConfigured =
+  'ERR AUTH <password> called without any password configured for the default user. Are you sure your configuration is correct?';
 
 const defaults = new Map(Object.entries({ maxmemory: '0', 'maxmemory-policy': 'noeviction', appendonly: 'no', port: '6379' }));
 
@@ -46,7 +50,7 @@ function describeSetting(settings: ReadonlyMap<string, string>, name: string): R
 
 class RedisServer {
   readonly #host: Host;
-  readonly #settings: ReadonlyMap<string, string>;
+  readonly #settings: Map<string, string>;
   readonly #path: string;
   #store: RedisStore;
   #master: string | undefined;
@@ -55,7 +59,7 @@ class RedisServer {
   readonly #writes: Question[] = [];
   readonly #replicas = new Set<string>();
 
-  constructor(host: Host, settings: ReadonlyMap<string, string>) {
+  constructor(host: Host, settings: Map<string, string>) {
     this.#host = host;
     this.#settings = settings;
     this.#path = `${settings.get('dir') ?? '/data'}/${settings.get('dbfilename') ?? 'dump.rdb'}`;
@@ -84,7 +88,7 @@ class RedisServer {
       protocol,
       port: this.port,
       open: (remote) => this.#open(remote),
-      onText: (text) => encodeResp(this.#open('')(splitWords(text)) ?? null),
+      openText: (remote) => this.#openText(remote),
       onTerminate: () => this.#endWithSave(),
     });
   }
@@ -96,8 +100,20 @@ class RedisServer {
   }
 
   #save(): void {
+    const refusal = this.#host.disk.refusesWrite(this.#path);
+    if (refusal !== undefined) return this.log('#', `Failed opening the temp RDB file for saving: ${refusal}`);
     this.#host.disk.write(this.#path, this.#store.save());
     this.log('*', 'DB saved on disk');
+  }
+
+  #openText(remote: string): Session<string, string> {
+    const answer = this.#open(remote);
+    const reader = new CommandReader();
+    return (text) =>
+      reader
+        .push(text)
+        .map((words) => encodeReply(answer(words) ?? null))
+        .join('');
   }
 
   #open(remote: string): Session<Question, Reply> {
@@ -105,9 +121,12 @@ class RedisServer {
     let isTrusted = password === '';
     return (words) => {
       const name = words[0]?.toUpperCase() ?? '';
+      if (name === 'QUIT') return { ok: 'OK' };
       if (name === 'AUTH') {
-        isTrusted = password !== '' && words[words.length - 1] === password;
-        return isTrusted ? { ok: 'OK' } : { error: 'WRONGPASS invalid username-password pair or user is disabled.' };
+        if (password === '') return { error: noPasswordConfigured };
+        if (words.at(-1) !== password) return { error: 'WRONGPASS invalid username-password pair or user is disabled.' };
+        isTrusted = true;
+        return { ok: 'OK' };
       }
       if (!isTrusted) return { error: 'NOAUTH Authentication required.' };
       return this.#execute(name, words, remote);
@@ -124,7 +143,7 @@ class RedisServer {
         return [`${this.#writes.length}`, JSON.stringify(this.#writes.slice(seen))];
       }
       case 'INFO':
-        return this.#info();
+        return this.#info(words[1]?.toLowerCase() ?? 'all');
       case 'ROLE':
         return this.#master === undefined ? ['master', this.#writes.length, []] : ['slave', ...this.#master.split(' ')];
       case 'SAVE':
@@ -132,7 +151,9 @@ class RedisServer {
         this.#save();
         return { ok: name === 'SAVE' ? 'OK' : 'Background saving started' };
       case 'CONFIG':
-        return describeSetting(this.#settings, words[2] ?? '');
+        if (words[1]?.toUpperCase() !== 'SET') return describeSetting(this.#settings, words[2] ?? '');
+        this.#settings.set(words[2] ?? '', words[3] ?? '');
+        return { ok: 'OK' };
       case 'REPLICAOF':
       case 'SLAVEOF':
         return this.#changeMaster(words.slice(1));
@@ -156,13 +177,13 @@ class RedisServer {
     return { ok: 'OK' };
   }
 
-  #info(): string {
+  #info(section: string): string {
     const [masterHost = '', masterPort = ''] = this.#master?.split(' ') ?? [];
     const replication =
       this.#master === undefined
         ? [`role:master`, `connected_slaves:${this.#replicas.size}`]
         : ['role:slave', `master_host:${masterHost}`, `master_port:${masterPort}`, `master_link_status:${this.#isLinked ? 'up' : 'down'}`];
-    return [
+    const text = [
       '# Server',
       `redis_version:${this.#host.env['TERRARIUM_VERSION'] ?? '8.8.0'}`,
       'redis_mode:standalone',
@@ -175,6 +196,8 @@ class RedisServer {
       `db0:keys=${this.#store.keys().length},expires=0,avg_ttl=0`,
       '',
     ].join('\r\n');
+    if (['all', 'default', 'everything'].includes(section)) return text;
+    return text.split(/\r\n(?=#)/).find((each) => each.toLowerCase().startsWith(`# ${section}`)) ?? '';
   }
 
   *#follow(): Task<void> {
@@ -188,7 +211,9 @@ class RedisServer {
         const password = this.#settings.get('masterauth');
         if (password !== undefined) yield* client.ask(['AUTH', password], 'AUTH');
         while (this.#master === master) {
-          const [position, text] = (yield* client.ask(['SYNC', `${seen}`], 'SYNC')) as readonly [string, string];
+          const reply = (yield* client.ask(['SYNC', `${seen}`], 'SYNC')) as readonly [string, string] | { readonly error: string };
+          if ('error' in reply) throw new NetworkError('ECONNRESET', reply.error);
+          const [position, text] = reply;
           if (seen < 0) {
             this.#store = new RedisStore(this.#host.clock.wallMs, JSON.parse(text) as readonly SavedKey[]);
             this.log('*', 'MASTER <-> REPLICA sync: Finished with success');
@@ -209,15 +234,6 @@ class RedisServer {
       }
     }
   }
-}
-
-/** Encodes a reply in RESP, for clients such as `nc`. */
-function encodeResp(reply: Reply): string {
-  if (reply === null) return '$-1\r\n';
-  if (typeof reply === 'number') return `:${reply}\r\n`;
-  if (typeof reply === 'string') return `$${reply.length}\r\n${reply}\r\n`;
-  if ('ok' in reply) return `+${reply.ok}\r\n`;
-  return 'error' in reply ? `-${reply.error}\r\n` : `*${reply.length}\r\n${reply.map(encodeResp).join('')}`;
 }
 
 /** `22 Dec 2026 14:00:00.123` */
@@ -285,7 +301,7 @@ const redisCliNamed = (name: string): Program => ({
   name: imageProgram(name),
   *main(host, args) {
     const { words, ...options } = readCliOptions(args, host.env);
-    const isTerminal = host.env['TERRARIUM_TTY'] !== undefined;
+    const isTerminal = host.env['TERRARIUM_TTY'] !== undefined && !args.includes('--raw');
     let client: SessionClient<Question, Reply>;
     try {
       client = yield* SessionClient.connect<Question, Reply>(host, protocol, options.host, options.port);
@@ -296,7 +312,12 @@ const redisCliNamed = (name: string): Program => ({
       return 1;
     }
     try {
-      if (options.password !== undefined) yield* client.ask(['AUTH', options.password], 'AUTH');
+      if (options.password !== undefined) {
+        if (options.password !== host.env['REDISCLI_AUTH'] && !args.includes('--no-auth-warning'))
+          host.output.error("Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n");
+        const answer = show(yield* client.ask(['AUTH', options.password], 'AUTH'), false);
+        if (answer !== 'OK') host.output.error(`AUTH failed: ${answer}\n`);
+      }
       if (words.length > 0) {
         host.output.write(`${show(yield* client.ask(words, words.join(' ')), isTerminal)}\n`);
         return 0;
@@ -322,9 +343,6 @@ const redisCliNamed = (name: string): Program => ({
   },
 });
 
-const splitWords = (line: string): string[] =>
-  [...line.matchAll(/"((?:[^"\\]|\\.)*)"|'([^']*)'|(\S+)/g)].map((match) => match[1] ?? match[2] ?? match[3] ?? '');
-
 /** libc's error text. */
 export function connectProblem(error: NetworkError): string {
   const texts: Partial<Record<NetworkError['code'], string>> = {
@@ -338,5 +356,5 @@ export function connectProblem(error: NetworkError): string {
 
 export const redisPrograms: readonly Program[] = [
   ...['redis-server', 'valkey-server', 'redis-sentinel'].map(redisServerNamed),
-  ...['redis-cli', 'valkey-cli'].map(redisCliNamed),
+  ...['redis-cli', 'valkey-cli'].map(redisCliNamed).map(withVersion((name, version) => `${name} ${version}`)),
 ];

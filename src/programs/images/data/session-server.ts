@@ -17,14 +17,14 @@ export interface ServerOptions<Q, A> {
   readonly protocol: string;
   readonly port: number;
   readonly open: (remote: string) => Session<Q, A>;
-  /** Answers a line of text, e.g. from `nc`; undefined closes the connection. */
-  readonly onText?: (line: string) => string | undefined;
+  /** Answers a connection that sends text, as `nc` and real clients do. */
+  readonly openText?: (remote: string) => Session<string, string>;
   /** Called before the server exits. */
   readonly onTerminate?: () => void;
 }
 
 /** Serves until SIGTERM; the exit code. */
-export function* serveSessions<Q, A>(host: Host, { protocol, port, open, onText, onTerminate }: ServerOptions<Q, A>): Task<number> {
+export function* serveSessions<Q, A>(host: Host, { protocol, port, open, openText, onTerminate }: ServerOptions<Q, A>): Task<number> {
   const terminate = host.signals.catchTerminate();
   const listener = host.network.listen(`:${port}`, { family: 'data' });
   host.tasks.spawn(
@@ -33,7 +33,7 @@ export function* serveSessions<Q, A>(host: Host, { protocol, port, open, onText,
       for (;;) {
         const connection = yield* listener.accept();
         if (connection === undefined) return;
-        host.tasks.spawn('session', serveSession(host, connection, protocol, open(connection.remote), onText));
+        host.tasks.spawn('session', serveSession(host, connection, protocol, open(connection.remote), openText?.(connection.remote)));
       }
     })(),
   );
@@ -49,7 +49,7 @@ function* serveSession<Q, A>(
   connection: Connection,
   protocol: string,
   answer: Session<Q, A>,
-  onText?: (line: string) => string | undefined,
+  onText?: Session<string, string>,
 ): Task<void> {
   try {
     for (;;) {
@@ -57,7 +57,7 @@ function* serveSession<Q, A>(
       if (typeof message === 'string') {
         const text = onText?.(message);
         if (text === undefined) return;
-        connection.send(text, text.split('\n')[0]);
+        if (text !== '') connection.send(text, text.split('\n')[0]);
         continue;
       }
       if (message === undefined || message.protocol !== protocol) return;
@@ -96,5 +96,16 @@ export class SessionClient<Q, A> {
 
   close(): void {
     this.#connection.close();
+  }
+}
+
+/** Whether a server listens on this port of the container. */
+export function* isUp(host: Host, protocol: string, port: number): Task<boolean> {
+  try {
+    (yield* SessionClient.connect(host, protocol, '127.0.0.1', port, 3000)).close();
+    return true;
+  } catch (error) {
+    if (error instanceof NetworkError) return false;
+    throw error;
   }
 }

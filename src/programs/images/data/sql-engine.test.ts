@@ -5,7 +5,7 @@ import { parseSql, SqlSyntaxError } from './sql-syntax.ts';
 
 function run(sql: string): string {
   const engine = new SqlEngine({ shop: {}, other: {} }, 'shop', (name) => (name === 'version()' ? '18.4' : undefined));
-  return parseSql(sql)
+  return [...parseSql(sql, 'postgres')]
     .map((statement) => engine.run(statement))
     .map(({ rows, tag }) => (rows === undefined ? tag : rows.map((row) => row.join('|')).join('\n')))
     .join('\n');

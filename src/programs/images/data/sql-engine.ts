@@ -38,6 +38,8 @@ const noRow: Row = (name) => {
 
 export class SqlEngine {
   readonly #functions: Functions;
+  /** User -> password; '' for none. */
+  accounts: Readonly<Record<string, string>> = {};
 
   constructor(
     public databases: Databases,
@@ -94,6 +96,17 @@ export class SqlEngine {
         return done('USE');
       case 'show':
         return this.#show(statement.what);
+      case 'describe':
+        return table(
+          ['Field', 'Type', 'Extra'],
+          this.#table(statement.table).columns.map(({ name, type, isCounted }) => [name, type, isCounted ? 'auto_increment' : '']),
+        );
+      case 'user': {
+        const { verb, name, password } = statement;
+        const { [name]: before, ...others } = this.accounts;
+        this.accounts = verb === 'DROP' ? others : { ...others, [name]: password ?? before ?? '' };
+        return done(`${verb} ROLE`);
+      }
       case 'other':
         return done(statement.tag);
     }
@@ -148,8 +161,11 @@ export class SqlEngine {
       before.columns.map((column) => {
         const at = names.indexOf(column.name);
         const expression = at < 0 ? undefined : row[at];
-        if (expression !== undefined) return this.#evaluate(expression, noRow, []);
-        return column.isCounted ? nextNumber++ : null;
+        const given = expression === undefined ? null : this.#evaluate(expression, noRow, []);
+        if (!column.isCounted) return given;
+        const number = Number(given ?? nextNumber);
+        nextNumber = Math.max(nextNumber, number + 1);
+        return number;
       }),
     );
     this.#put(name, { ...before, rows: [...before.rows, ...added], nextNumber });
@@ -183,6 +199,9 @@ export class SqlEngine {
     return { database: first === '' || first === 'public' ? this.current : first, name: full.slice(dot + 1) };
   }
   #table(full: string): Table {
+    // Start scripts ask these two whether they have to create something.
+    if (full === 'pg_database') return catalogTable('datname', this.databases);
+    if (full === 'pg_roles') return catalogTable('rolname', this.accounts);
     const { database, name } = this.#locate(full);
     const tables = this.#database(database);
     if (!Object.hasOwn(tables, name)) throw new SqlError('no-table', name);
@@ -225,6 +244,12 @@ export class SqlEngine {
     return sorted[name === 'min' ? 0 : sorted.length - 1] as Value;
   }
 }
+
+const catalogTable = (name: string, entries: object): Table => ({
+  columns: [{ name, type: 'name', isCounted: false }],
+  rows: Object.keys(entries).map((key) => [key]),
+  nextNumber: 1,
+});
 
 const summaries = new Set(['count', 'sum', 'avg', 'min', 'max']);
 

@@ -10,11 +10,13 @@ export interface Login {
   readonly password: string | undefined;
   readonly database: string | undefined;
 }
-export type SqlQuestion = { readonly login: Login } | { readonly sql: string };
+export type SqlQuestion = { readonly login: Login } | { readonly sql: string } | { readonly dump: true };
 export interface SqlAnswer {
   readonly results: readonly SqlResult[];
   /** The server's error message. */
   readonly error?: string;
+  /** The answer to `dump`. */
+  readonly databases?: Databases;
   readonly tables?: readonly string[];
   readonly version?: string;
   readonly database?: string;
@@ -32,20 +34,21 @@ export interface SqlServerOptions {
   readonly port: number;
   readonly path: string;
   readonly kept: StoredData;
+  /** Whether a client at this address needs no password. */
+  readonly isTrusted?: (remote: string) => boolean;
   readonly defaultDatabase: (login: Login) => string;
   readonly functions: (login: Login, current: () => string) => Functions;
   readonly explain: (error: SqlError | SqlSyntaxError, sql: string) => string;
-  readonly refuse: (login: Login, remote: string, reason: 'password' | 'database') => string;
+  readonly refuse: (login: Login, remote: string, reason: 'user' | 'password' | 'database') => string;
   readonly version: string;
   readonly onTerminate: () => void;
 }
 
 export function* serveSql(host: Host, options: SqlServerOptions): Task<number> {
-  let { databases } = options.kept;
-  const { accounts } = options.kept;
-  const keep = (next: Databases): void => {
-    databases = next;
-    host.disk.write(options.path, { databases, accounts } satisfies StoredData);
+  let data = options.kept;
+  const keep = (next: StoredData): void => {
+    data = next;
+    host.disk.write(options.path, data);
   };
   return yield* serveSessions<SqlQuestion, SqlAnswer>(host, {
     protocol: options.protocol,
@@ -56,10 +59,11 @@ export function* serveSql(host: Host, options: SqlServerOptions): Task<number> {
       return (question) => {
         if ('login' in question) {
           const { login } = question;
-          const isLocal = options.protocol === 'postgres' && isOwnAddress(host, remote);
-          const expected = accounts[login.user];
-          if (expected === undefined || (expected !== (login.password ?? '') && !isLocal))
-            return { results: [], error: options.refuse(login, remote, 'password') };
+          const { databases, accounts } = data;
+          const isTrusted = options.isTrusted?.(remote) === true;
+          const expected = Object.hasOwn(accounts, login.user) ? accounts[login.user] : undefined;
+          if (expected === undefined || (expected !== (login.password ?? '') && !isTrusted))
+            return { results: [], error: options.refuse(login, remote, isTrusted ? 'user' : 'password') };
           const database = login.database ?? options.defaultDatabase(login);
           if (database !== '' && databases[database] === undefined)
             return { results: [], error: options.refuse(login, remote, 'database') };
@@ -72,35 +76,32 @@ export function* serveSql(host: Host, options: SqlServerOptions): Task<number> {
           return { results: [], version: options.version };
         }
         if (engine === undefined) return undefined;
-        return answer(engine, question.sql, databases, keep, options);
+        if ('dump' in question) return { results: [], databases: data.databases };
+        return answer(engine, question.sql, data, keep, options);
       };
     },
   });
 }
 
-/** Whether the client is in the same pod. */
-export function isOwnAddress(host: Host, remote: string): boolean {
-  const address = remote.slice(0, remote.lastIndexOf(':'));
-  return address.startsWith('127.') || host.network.addresses.includes(address);
-}
+export const isLoopback = (remote: string): boolean => remote.startsWith('127.');
 
 function answer(
   engine: SqlEngine,
   sql: string,
-  databases: Databases,
-  keep: (next: Databases) => void,
-  { explain }: Pick<SqlServerOptions, 'explain'>,
+  { databases, accounts }: StoredData,
+  keep: (next: StoredData) => void,
+  { explain, protocol }: SqlServerOptions,
 ): SqlAnswer {
   const results: SqlResult[] = [];
   // Sessions see each other's work.
-  engine.databases = databases;
+  Object.assign(engine, { databases, accounts });
   try {
-    for (const statement of parseSql(sql)) results.push(engine.run(statement));
+    for (const statement of parseSql(sql, protocol)) results.push(engine.run(statement));
   } catch (error) {
     if (!(error instanceof SqlError) && !(error instanceof SqlSyntaxError)) throw error;
     return { results, error: explain(error, sql), database: engine.current };
   } finally {
-    if (engine.databases !== databases) keep(engine.databases);
+    if (engine.databases !== databases || engine.accounts !== accounts) keep({ databases: engine.databases, accounts: engine.accounts });
   }
   const tables = engine.databases[engine.current] === undefined ? [] : engine.tableNames();
   return { results, database: engine.current, tables };

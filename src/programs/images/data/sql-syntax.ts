@@ -40,7 +40,10 @@ export type Statement =
   | { readonly kind: 'create-database' | 'drop-database'; readonly name: string; readonly isLenient: boolean }
   | { readonly kind: 'use'; readonly name: string }
   | { readonly kind: 'show'; readonly what: string }
-  /** Accepted without an effect: users, grants, transactions, settings. The tag is what the server answers. */
+  | { readonly kind: 'describe'; readonly table: string }
+  /** Without a password in the statement, `ALTER` keeps the old one. */
+  | { readonly kind: 'user'; readonly verb: 'CREATE' | 'ALTER' | 'DROP'; readonly name: string; readonly password: string | undefined }
+  /** Accepted without an effect: grants, transactions, settings. The tag is what the server answers. */
   | { readonly kind: 'other'; readonly tag: string };
 
 export interface ColumnDefinition {
@@ -62,12 +65,26 @@ interface Token {
   readonly text: string;
 }
 
-function tokenize(sql: string): readonly Token[] {
+export type Dialect = 'postgres' | 'mysql';
+
+const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r' };
+const unquote = (text: string): string =>
+  text.slice(1, -1).replace(new RegExp(`\\\\(.)|${text[0]}{2}`, 'g'), (pair, letter = pair[0]) => escapes[letter as string] ?? letter);
+
+/** MySQL also puts strings in double quotes, knows escapes in them, and begins comments with `#`. */
+const dialectPatterns: Readonly<Record<Dialect, RegExp>> = {
+  postgres: /('(?:[^']|'')*')/,
+  mysql: /#.*|('(?:[^'\\]|''|\\.)*'|"(?:[^"\\]|""|\\.)*")/,
+};
+const commonPattern =
+  /\s+|--.*|\/\*[^]*?\*\/|"([^"]*)"|`([^`]*)`|(\d+(?:\.\d+)?)|(@{0,2}[\p{L}_][\p{L}\d_$.]*)|(<=|>=|<>|!=|\|\||::|[^\s])/u;
+
+function tokenize(sql: string, dialect: Dialect): readonly Token[] {
   const tokens: Token[] = [];
-  const pattern =
-    /\s+|--.*|'((?:[^']|'')*)'|"([^"]*)"|`([^`]*)`|(\d+(?:\.\d+)?)|(@{0,2}[\p{L}_][\p{L}\d_$.]*)|(<=|>=|<>|!=|\|\||::|[^\s])/gu;
+  const pattern = new RegExp(`${dialectPatterns[dialect].source}|${commonPattern.source}`, 'gu');
   for (const [, text, quoted, ticked, number, word, sign] of sql.matchAll(pattern)) {
-    if (text !== undefined) tokens.push({ kind: 'text', text: text.replaceAll("''", "'") });
+    if (text !== undefined)
+      tokens.push({ kind: 'text', text: dialect === 'mysql' ? unquote(text) : text.slice(1, -1).replaceAll("''", "'") });
     else if ((quoted ?? ticked ?? word) !== undefined) tokens.push({ kind: 'word', text: (quoted ?? ticked ?? word) as string });
     else if (number !== undefined) tokens.push({ kind: 'number', text: number });
     else if (sign !== undefined) tokens.push({ kind: 'sign', text: sign });
@@ -75,16 +92,15 @@ function tokenize(sql: string): readonly Token[] {
   return tokens;
 }
 
-/** Statements of a text, in order. Throws SqlSyntaxError. */
-export function parseSql(sql: string): readonly Statement[] {
-  const parser = new Parser(tokenize(sql));
-  const statements: Statement[] = [];
+/** Statements of a text, in order. Throws SqlSyntaxError on reaching a wrong one, so that those before it can run. */
+export function* parseSql(sql: string, dialect: Dialect): Generator<Statement> {
+  const parser = new Parser(tokenize(sql, dialect));
   while (!parser.isAtEnd) {
     if (parser.take(';')) continue;
-    statements.push(parser.statement());
+    const statement = parser.statement();
     if (!parser.isAtEnd && !parser.take(';')) throw new SqlSyntaxError(parser.next.text);
+    yield statement;
   }
-  return statements;
 }
 
 const end: Token = { kind: 'end', text: 'end of input' };
@@ -148,7 +164,19 @@ class Parser {
       const words = this.#tokens.slice(from, this.#at).map(({ text }) => text);
       return { kind: 'show', what: words.join(' ').toLowerCase() };
     }
+    if (this.take('DESCRIBE') || this.take('DESC')) return { kind: 'describe', table: this.#name() };
+    for (const verb of ['CREATE', 'ALTER', 'DROP'] as const)
+      if (this.take(`${verb} USER`) || this.take(`${verb} ROLE`)) return this.#user(verb);
     return this.#other();
+  }
+
+  #user(verb: 'CREATE' | 'ALTER' | 'DROP'): Statement {
+    if (!this.take('IF NOT EXISTS')) this.take('IF EXISTS');
+    const from = this.#at;
+    this.#skipStatement();
+    const tokens = this.#tokens.slice(from, this.#at);
+    const password = tokens.find(({ kind }, at) => kind === 'text' && /^(password|by)$/i.test(tokens[at - 1]?.text ?? ''));
+    return { kind: 'user', verb, name: tokens[0]?.text ?? '', password: password?.text };
   }
 
   #other(): Statement {
@@ -168,12 +196,14 @@ class Parser {
       'RESET',
       'CHANGE',
       'STOP',
+      'LOCK',
+      'UNLOCK',
     ];
     if (this.next.kind !== 'word' || !accepted.includes(first)) throw new SqlSyntaxError(this.next.text);
     const second = this.#tokens[this.#at + 1]?.text.toUpperCase() ?? '';
     this.#skipStatement();
     const isNamed = ['CREATE', 'ALTER', 'DROP'].includes(first);
-    return { kind: 'other', tag: isNamed ? `${first} ${second === 'USER' ? 'ROLE' : second}` : first };
+    return { kind: 'other', tag: isNamed ? `${first} ${second}` : first };
   }
 
   #select(): Statement {
@@ -243,7 +273,7 @@ class Parser {
     if (/^(primary|unique|foreign|constraint|key|index|check)$/i.test(name)) return undefined;
     return {
       name,
-      type: type.toLowerCase(),
+      type: type.toLowerCase() + (rest[0] === '(' ? rest.slice(0, rest.indexOf(')') + 1).join('') : ''),
       isCounted: /serial/i.test(type) || rest.some((word) => /^(auto_increment|identity)$/i.test(word)),
     };
   }

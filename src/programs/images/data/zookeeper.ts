@@ -6,8 +6,7 @@ import { NetworkError } from '../../../kernel/network/network-error.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { DnsError } from '../../../wire/dns-resolver.ts';
 import { imageProgram } from '../image-content.ts';
-import { isUp } from './queues.ts';
-import { serveSessions, SessionClient } from './session-server.ts';
+import { isUp, serveSessions, SessionClient } from './session-server.ts';
 
 const protocol = 'zookeeper';
 type Question = readonly string[];
@@ -102,7 +101,7 @@ const server: Program = {
       protocol,
       port,
       open: () => (question) => ensemble.answer(question),
-      onText(text) {
+      openText: () => (text) => {
         if (text.trim() === 'ruok') return 'imok';
         if (!['stat', 'srvr', 'mntr'].includes(text.trim())) return undefined;
         return `Zookeeper version: ${version}\nMode: ${modeOf(servers, myId)}\nNode count: ${ensemble.size}\n`;

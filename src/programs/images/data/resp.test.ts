@@ -1,0 +1,13 @@
+// What real Redis clients send, in any pieces.
+import { expect, it } from 'vitest';
+import { CommandReader, encodeReply } from './resp.ts';
+
+const sent = '*3\r\n$3\r\nSET\r\n$0\r\n\r\n$5\r\n값\r\n\r\nget "a b"\n*1\r\n$4\r\nPING\r\n';
+const commands = [['SET', '', '값\r\n'], ['get', 'a b'], ['PING']];
+
+it.each([[[sent]], [[...sent]]])('reads commands from %#', (pieces) => {
+  const reader = new CommandReader();
+  expect(pieces.flatMap((piece) => reader.push(piece))).toEqual(commands);
+});
+
+it('counts bytes in replies', () => expect(encodeReply(['값', 1, null])).toBe('*3\r\n$3\r\n값\r\n:1\r\n$-1\r\n'));
