@@ -83,3 +83,20 @@ it('an image of own code is played on its exposed port; a registry wants the rig
   applyAction(world, { do: 'limit-pulls', machine: 'docker.io', on: false });
   until('kubectl get pod web', /Running/);
 });
+
+it('RUN changes files and owners, so that nginx can run as its own user', () => {
+  const { sh, pass, until } = laptopOf(createCluster('default', { seed: 5, nodes: 1 }).world);
+  pass(60);
+  sh('docker login -u ann -p x');
+  const start = (name: string, step: string, spec = {}): void => {
+    sh(`printf 'FROM nginx\\nRUN echo hi > /usr/share/nginx/html/index.html\\nRUN ${step}\\nUSER nginx' > Dockerfile`);
+    sh(`docker build -t ann/${name} . && docker push ann/${name}`);
+    sh(`kubectl run ${name} --image=ann/${name} --overrides='${JSON.stringify({ spec })}'`);
+  };
+  start('owner', 'touch /var/run/nginx.pid && chown -R nginx:nginx /var/cache/nginx /var/run/nginx.pid');
+  start('stranger', 'chown -R 5 /var/cache/nginx');
+  start('checked', 'true', { securityContext: { runAsNonRoot: true } });
+  until('kubectl exec owner -- sh -c "whoami; curl -s localhost"', /^nginx\nhi\n$/);
+  until('kubectl logs stranger', /client_temp" failed \(13: Permission denied\)/);
+  until('kubectl describe pod checked', /image has non-numeric user \(nginx\), cannot verify user is non-root/);
+});

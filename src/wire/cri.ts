@@ -126,6 +126,8 @@ export interface ImageRecord {
   readonly sizeBytes: number;
   /** The user that it runs as; 0 when none is named. */
   readonly uid: number;
+  /** Set if the image gives its user by name. */
+  readonly username?: string;
 }
 export interface PullImageRequest {
   readonly image: string;

@@ -1,5 +1,6 @@
 // The images on the node's disk: one record per name below /var/lib/containerd/images/, e.g. .../docker.io/library/nginx:latest.
 // The cluster room preloads images by writing such records; a pull writes the same.
+import { omitEmpty } from '../../api/meta/defined-fields.ts';
 import type { Disk } from '../../kernel/host.ts';
 import type { ImageRecord } from '../../wire/cri.ts';
 import { parseImageName } from '../../wire/image-name.ts';
@@ -63,6 +64,7 @@ export function imageRecord(found: FoundImage): ImageRecord {
     repoDigests: [imageReference(found.name, found.image)],
     sizeBytes: found.image.sizeBytes,
     uid: userOf(found.image),
+    ...omitEmpty({ username: found.image.userName }),
   };
 }
 

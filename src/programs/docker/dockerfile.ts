@@ -1,4 +1,5 @@
 // Applies a Dockerfile to its base image, as far as it affects a container: environment, user, files and command.
+import { idOf } from '../images/accounts.ts';
 import { type ImageContent, standIn } from '../images/image-content.ts';
 import { findImageProgram } from '../images/image-facts.ts';
 
@@ -23,7 +24,7 @@ export function parseDockerfile(text: string): readonly Instruction[] {
 }
 
 /** `["node", "server.js"]`, or a line for a shell. */
-function readCommand(rest: string): readonly string[] {
+export function readCommand(rest: string): readonly string[] {
   try {
     const words = JSON.parse(rest) as unknown;
     if (Array.isArray(words)) return words.map(String);
@@ -54,8 +55,11 @@ export function applyInstruction(
         : [rest.split(/\s+(.*)/)];
       return { ...build, content: { ...content, env: { ...content.env, ...(Object.fromEntries(pairs) as Record<string, string>) } } };
     }
-    case 'USER':
-      return /^\d+/.test(rest) ? { ...build, content: { ...content, user: /^\d+/.exec(rest)?.[0] ?? '0' } } : build;
+    case 'USER': {
+      const [word = ''] = rest.split(':');
+      const user = `${idOf(word, content.files?.['/etc/passwd'])}`;
+      return { ...build, content: { ...content, user, userName: word === user ? '' : word } };
+    }
     case 'WORKDIR':
       return { ...build, content: { ...content, workingDir: rest.startsWith('/') ? rest : `${workFolder}/${rest}` } };
     case 'COPY':
@@ -80,7 +84,6 @@ export function applyInstruction(
       const ports = (rest.match(/\d+/g) ?? []).map(Number);
       return { ...build, content: { ...content, exposedPorts: [...(content.exposedPorts ?? []), ...ports] } };
     }
-    case 'RUN':
     case 'LABEL':
     case 'ARG':
     case 'VOLUME':

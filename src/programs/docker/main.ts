@@ -1,7 +1,7 @@
 // docker on the laptop, as far as images go: build, tag, push, pull, login, images. Built images are stored under /var/lib/docker/images.
 import { encodeBase64 } from '../../api/meta/base64.ts';
 import { sha256Hex } from '../../api/meta/sha256.ts';
-import type { Host, Program } from '../../kernel/host.ts';
+import type { Host, PrivilegedHost, Program } from '../../kernel/host.ts';
 import { NetworkError } from '../../kernel/network/network-error.ts';
 import type { Task } from '../../kernel/task.ts';
 import { DnsError, resolve } from '../../wire/dns-resolver.ts';
@@ -10,7 +10,8 @@ import { HttpClient } from '../../wire/http-client.ts';
 import { type ImageName, parseImageName } from '../../wire/image-name.ts';
 import { registryNameOf } from '../images/catalog.ts';
 import type { ImageContent } from '../images/image-content.ts';
-import { applyInstruction, type Build, finishBuild, parseDockerfile } from './dockerfile.ts';
+import { applyInstruction, type Build, finishBuild, parseDockerfile, readCommand } from './dockerfile.ts';
+import { runStep } from './run-step.ts';
 import { installedRuntime } from '../../wire/runtimes.ts';
 import { dockerOnNode } from './on-node.ts';
 
@@ -102,6 +103,8 @@ function* build(host: Host, args: readonly string[]): Task<void> {
         command: undefined,
       };
     } else if (made === undefined) throw new DockerError('ERROR: failed to build: no build stage in current context');
+    else if (instruction.name === 'RUN')
+      made = { ...made, content: yield* runStep(host as PrivilegedHost, made.content, readCommand(instruction.rest)) };
     else made = applyInstruction(made, instruction, copy);
   }
   if (made === undefined) throw new DockerError('ERROR: failed to build: failed to solve: the Dockerfile cannot be empty');

@@ -24,6 +24,8 @@ export interface ImageContent {
   readonly workingDir?: string;
   /** Number of the user that it runs as; root when absent. */
   readonly user?: string;
+  /** Its Dockerfile's USER, if that is a name. */
+  readonly userName?: string;
   /** The known files in the image: path -> text. */
   readonly files?: Readonly<Record<string, string>>;
   readonly sizeBytes: number;
@@ -62,6 +64,7 @@ export function contentOf(image: KnownImage, tag: string, digest: string): Image
   };
   if (image.commandOnly === true) content.commandOnly = true;
   if (image.wrapped === true) content.wrapped = true;
+  if (image.startScript !== undefined) Object.assign(content, { program: 'bash', args: [image.startScript], commandOnly: true });
   if (Object.keys(held).length > 0) content.programs = held;
   if (image.server !== undefined) content.server = image.server;
   if (Object.keys(env).length > 0) content.env = env;

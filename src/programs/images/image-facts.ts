@@ -1,4 +1,5 @@
 // Passes a container's processes the image's programs and, for an unknown image, the expected behaviour.
+import type { FileAttributes } from '../../kernel/host.ts';
 import type { ExpectedProgram } from '../../wire/cri.ts';
 import { type ImageContent, imageProgram, standIn } from './image-content.ts';
 import type { ServerDescription } from './known/known-image.ts';
@@ -23,6 +24,13 @@ export const imageVariable = 'TERRARIUM_IMAGE';
 export function readImageFacts(env: Readonly<Record<string, string>>): ImageFacts | undefined {
   const text = env[imageVariable];
   return text === undefined ? undefined : (JSON.parse(text) as ImageFacts);
+}
+
+/** The owners and modes that a Dockerfile's RUN gave to paths. */
+export const attributesVariable = 'TERRARIUM_ATTRIBUTES';
+
+export function readImageAttributes(env: Readonly<Record<string, string>>): Readonly<Record<string, FileAttributes>> {
+  return JSON.parse(env[attributesVariable] ?? '{}') as Record<string, FileAttributes>;
 }
 
 let imagePrograms: ReadonlySet<string> | undefined;

@@ -20,6 +20,7 @@ export const welcome = `<!DOCTYPE html>
 export const nginxFiles: Readonly<Record<string, string>> = {
   [officialEntryPoint]: '#!/bin/sh\nexec "$@"\n',
   [`${documentRoot}/index.html`]: welcome,
+  ...Object.fromEntries(['/run', '/var/run', '/var/cache/nginx', '/var/log/nginx'].map((folder) => [`${folder}/.folder`, ''])),
   [`${documentRoot}/50x.html`]: '<h1>An error occurred.</h1>\n',
   [mainFile]: `user  nginx;
 worker_processes  auto;

@@ -4,6 +4,7 @@ import { formatTime } from '../../api/meta/time.ts';
 import type { Host, Program } from '../../kernel/host.ts';
 import type { HttpRequest, HttpResponse } from '../../wire/http.ts';
 import { serveApp } from './http-app.ts';
+import { readImageAttributes } from './image-facts.ts';
 import { NetworkError } from '../../kernel/network/network-error.ts';
 import type { Task } from '../../kernel/task.ts';
 import { DnsError, resolve } from '../../wire/dns-resolver.ts';
@@ -34,7 +35,10 @@ export const nginx: Program = {
     const file = args.find((_, at) => args[at - 1] === '-c') ?? mainFile;
     try {
       const config = yield* loadConfig(host, file);
-      if (args.includes('-t')) return say(`nginx: configuration file ${file} test is successful`);
+      if (args.includes('-T'))
+        for (const path of host.disk.list('/etc/nginx'))
+          host.output.write(`# configuration file ${path}:\n${host.disk.readText(path) ?? ''}\n`);
+      if (args.includes('-t') || args.includes('-T')) return say(`nginx: configuration file ${file} test is successful`);
       if (!args.includes('-s')) {
         requireWritableFolders(host, file, config);
         return yield* serve(host, config);
@@ -73,20 +77,30 @@ function* loadConfig(host: Host, file: string): Task<Config> {
 
 /**
  * The official image keeps its buffers and its pid file in folders that belong to root. So it fails as another user, or with a read-only
- * root file system, unless volumes are mounted there or the configuration names other places.
+ * root file system, unless volumes are mounted there, the configuration names other places, or a Dockerfile hands the folders over.
  */
-function requireWritableFolders({ disk, user }: Host, file: string, { http }: Config): void {
+function requireWritableFolders(host: Host, file: string, { http }: Config): void {
+  const { disk, user } = host;
   if (!disk.exists(officialEntryPoint)) return;
   const requireWritable = (call: string, path: string): void => {
     // /var/run is a link to /run.
     const [mounted] = [path, `/var${path}`].filter((each) => disk.mountPoints.some((mount) => each.startsWith(`${mount}/`)));
     const refusal = disk.refusesWrite(mounted ?? path);
-    const isForeign = user.uid !== 0 && mounted === undefined && !path.startsWith('/tmp/');
+    const isForeign = user.uid !== 0 && mounted === undefined && !path.startsWith('/tmp/') && !isHandedOver(host, path);
     if (refusal === 'read-only file system') throw new NginxError(`${call}() "${path}" failed (30: Read-only file system)`);
     if (refusal !== undefined || isForeign) throw new NginxError(`${call}() "${path}" failed (13: Permission denied)`);
   };
   requireWritable('mkdir', named(http, 'client_body_temp_path')[0]?.args[0] ?? '/var/cache/nginx/client_temp');
   requireWritable('open', /^\s*pid\s+(\S+);/m.exec(disk.readText(file) ?? '')?.[1] ?? '/run/nginx.pid');
+}
+
+/** Whether the image's Dockerfile let this user write the path, or a folder above it. */
+function isHandedOver({ env, user }: Host, path: string): boolean {
+  return Object.entries(readImageAttributes(env)).some(([changed, { uid = 0, gid = 0, mode = 0o755 }]) => {
+    const isInGroup = gid === user.gid || user.groups.includes(gid);
+    const isAbove = [path, `/var${path}`].some((each) => `${each}/`.startsWith(`${changed}/`));
+    return isAbove && (uid === user.uid || (mode & (isInGroup ? 0o020 : 0o002)) !== 0);
+  });
 }
 
 function serve(host: Host, config: Config): Task<number> {

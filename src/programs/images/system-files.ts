@@ -47,9 +47,23 @@ function alpineFiles(tag: string): Files {
   };
 }
 
-/** Undefined if the image's base is unknown. An application whose tag names no release of its base gets the newest. */
+/** Users that official images add, with a group of the same name and number. */
+const ownUsers = new Map(Object.entries({ nginx: 101, redis: 999, postgres: 999, node: 1000 }));
+
 export function systemFiles(repository: string, tag: string): Files | undefined {
   const name = repository.replace('docker.io/library/', '');
+  const files = baseFiles(name, tag);
+  const id = ownUsers.get(name);
+  if (files === undefined || id === undefined) return files;
+  return {
+    ...files,
+    '/etc/passwd': `${files['/etc/passwd'] ?? ''}${name}:x:${id}:${id}::/nonexistent:/bin/false\n`,
+    '/etc/group': `${files['/etc/group'] ?? ''}${name}:x:${id}:\n`,
+  };
+}
+
+/** Undefined if the image's base is unknown. An application whose tag names no release of its base gets the newest. */
+function baseFiles(name: string, tag: string): Files | undefined {
   if (name === 'busybox') return accounts('/bin/sh', '/home:/bin/false', 'nobody');
   if (name === 'alpine') return alpineFiles(tag);
   if (name === 'ubuntu') return ubuntuFiles(tag);

@@ -138,13 +138,17 @@ export function wantsNonRoot(pod: Pod, container: Container): boolean {
   return (container.securityContext?.runAsNonRoot ?? pod.spec.securityContext?.runAsNonRoot) === true;
 }
 
-/** Throws ConfigError if runAsUser or the image's user (`imageUid`) is root. */
-export function requireNonRoot(pod: Pod, container: Container, imageUid: number): void {
+/** Throws ConfigError if runAsUser or the image's user is root, or if the image only names its user. */
+export function requireNonRoot(pod: Pod, container: Container, image: { readonly uid: number; readonly username?: string }): void {
   const { runAsUser } = securityOf(pod, container);
   const containerText =
     `(pod: "${pod.metadata.name}_${pod.metadata.namespace ?? 'default'}(${pod.metadata.uid ?? ''})", container: ` + `${container.name})`;
   if (runAsUser === 0) throw new ConfigError(`container's runAsUser breaks non-root policy ${containerText}`);
-  if (runAsUser === undefined && imageUid === 0)
+  if (runAsUser === undefined && image.username !== undefined)
+    throw new ConfigError(
+      `container has runAsNonRoot and image has non-numeric user (${image.username}), cannot verify user is non-root ${containerText}`,
+    );
+  if (runAsUser === undefined && image.uid === 0)
     throw new ConfigError(`container has runAsNonRoot and image will run as root ${containerText}`);
 }
 

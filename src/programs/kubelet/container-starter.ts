@@ -4,7 +4,7 @@ import { merged } from '../../api/meta/merged.ts';
 import type { Container, EphemeralContainer, Pod } from '../../api/generated/core-v1.ts';
 import type { PrivilegedHost } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
-import type { ContainerStatus } from '../../wire/cri.ts';
+import type { ContainerStatus, ImageRecord } from '../../wire/cri.ts';
 import { Backoff, backoffText } from './backoff.ts';
 import { computeExpectedProgram } from './expected-program.ts';
 import { makeContainerConfig, makeSandboxConfig, requireNonRoot, wantsNonRoot } from './container-config.ts';
@@ -124,8 +124,8 @@ export class ContainerStarter {
     return known?.containerID === undefined ? (known?.restartCount ?? 0) : known.restartCount + 1;
   }
 
-  *#imageUid(container: Container): Task<number> {
-    return (yield* this.#kubelet.runtime.call('ImageService/ImageStatus', { image: container.image ?? '' })).image?.uid ?? 0;
+  *#imageUser(container: Container): Task<Pick<ImageRecord, 'uid' | 'username'>> {
+    return (yield* this.#kubelet.runtime.call('ImageService/ImageStatus', { image: container.image ?? '' })).image ?? { uid: 0 };
   }
 
   /** The id of the container that an ephemeral one targets. Throws ConfigError if that was never created. */
@@ -141,7 +141,7 @@ export class ContainerStarter {
     const kubelet = this.#kubelet;
     let config;
     try {
-      if (wantsNonRoot(pod, container)) requireNonRoot(pod, container, yield* this.#imageUid(container));
+      if (wantsNonRoot(pod, container)) requireNonRoot(pod, container, yield* this.#imageUser(container));
       config = merged(makeContainerConfig(kubelet, this.#owner, container, podIP, attempt), {
         expected: computeExpectedProgram(pod, container),
       });
