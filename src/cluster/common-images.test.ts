@@ -19,7 +19,7 @@ const refused =
   );
 
 /** Databases want a password, everywhere. */
-const env = '[{name: POSTGRES_PASSWORD, value: x}, {name: MYSQL_ROOT_PASSWORD, value: x}]';
+const env = '[{name: POSTGRES_PASSWORD, value: x}, {name: MYSQL_ROOT_PASSWORD, value: x}, {name: REDIS_PASSWORD, value: x}]';
 const all = [...running, ...ending, ...refused];
 const manifest = all
   .map(

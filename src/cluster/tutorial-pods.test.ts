@@ -57,7 +57,7 @@ it('etcd passes the gRPC probe of the documentation', () => {
 });
 
 it("another vendor's build of a known server listens on its usual port", () =>
-  expect(sh(`kubectl logs ${start({ image: 'bitnami/postgresql:16' })}`)).toContain('listens on 5432\n'));
+  expect(sh(`kubectl logs ${start({ image: 'cimg/postgres:16.4' })}`)).toContain('listens on 5432\n'));
 
 it.each([
   { image: 'busybox', args: ['sh', '-c', 'tail /dev/zero'] },

@@ -154,7 +154,7 @@ export const registryHosts: readonly { readonly machine: string; readonly addres
 /** Clouds give each region or customer a name of its own; one of the names above answers for all of them. */
 export function registryNameOf(host: string): string {
   if (/-docker\.pkg\.dev$/.test(host)) return 'us-central1-docker.pkg.dev';
-  if (/^(asia|eu|marketplace|us)\.gcr\.io$/.test(host)) return 'gcr.io';
+  if (/^(asia|eu|marketplace|mirror|us)\.gcr\.io$/.test(host)) return 'gcr.io';
   if (/\.dkr\.ecr\.[\w-]+\.amazonaws\.com$/.test(host)) return 'public.ecr.aws';
   return host.endsWith('.azurecr.io') ? 'mcr.microsoft.com' : host;
 }

@@ -41,11 +41,16 @@ function* serve(host: Host, server: ServerDescription, ports: readonly number[],
     path: request.path,
     host: request.headers['host'] ?? '',
     remote,
+    client: remote.slice(0, remote.lastIndexOf(':')),
     status: `${status}`,
     count: `${count}`,
     uptime: `${Math.round((host.clock.nowMs() - startedMs) / 1000)}`,
-    headers: Object.entries(request.headers)
-      .map(([name, value]) => `${name}: ${value}`)
+    Headers: Object.entries({ host: '', ...request.headers })
+      .map(([name, value]) => `${name.replace(/\b[a-z]/g, (letter) => letter.toUpperCase())}: ${value}`)
+      .join('\n'),
+    'header-list': Object.entries(request.headers)
+      .map(([name, value]) => `\t${name}=${value}`)
+      .sort()
       .join('\n'),
   });
   return yield* serveApp(

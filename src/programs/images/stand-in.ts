@@ -12,7 +12,7 @@ import { findPortsInFlags } from './listening-ports.ts';
 
 /** The default ports, if neither the pod nor a flag names one. */
 const webPorts = [80, 8080];
-/** The same for other people's builds of well-known servers, such as `bitnami/redis`. */
+/** The same for other people's builds of well-known servers, such as `bitnami/kafka`. */
 const portsByName = new Map(
   Object.entries({
     cassandra: [9042],

@@ -3,10 +3,9 @@ import type { KnownImage } from './known-image.ts';
 import { alpine } from './tags.ts';
 
 const echoed =
-  '\n\nHostname: {hostname}\n\nRequest Information:\n\tclient_address={remote}\n' +
-  '\tmethod={method}\n\treal path={path}\n\trequest_version=1.1\n\nRequest Headers:\n{headers}\n';
-const whoami =
-  'Hostname: {hostname}\nIP: 127.0.0.1\nIP: {address}\nRemoteAddr: {remote}\n{method} {path} HTTP/1.1\nHost: {host}\n{headers}\n';
+  '\n\nHostname: {hostname}\n\nRequest Information:\n\tclient_address={client}\n' +
+  '\tmethod={method}\n\treal path={path}\n\trequest_version=1.1\n\nRequest Headers:\n{header-list}\n';
+const whoami = 'Hostname: {hostname}\nIP: 127.0.0.1\nIP: {address}\nRemoteAddr: {remote}\n{method} {path} HTTP/1.1\n{Headers}\n';
 const helloApp = (number: string): string => `Hello, world!\nVersion: ${number}.0.0\nHostname: {hostname}\n`;
 
 export const demos: readonly KnownImage[] = [
@@ -70,7 +69,7 @@ export const demos: readonly KnownImage[] = [
     server: {
       ports: [80],
       pages: { '/*': 'Server address: {address}:80\nServer name: {hostname}\nDate: {time}\nURI: {path}\nRequest ID: {id}\n' },
-      accessLog: '{remote} - - [{time}] "{method} {path} HTTP/1.1" 200',
+      accessLog: '{client} - - [{time}] "{method} {path} HTTP/1.1" 200',
     },
   },
   ...['docker.io/kennethreitz/httpbin', 'docker.io/mccutchen/go-httpbin', 'docker.io/kong/httpbin'].map((repository): KnownImage => ({

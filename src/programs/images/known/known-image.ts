@@ -13,6 +13,8 @@ export interface KnownImage {
   readonly commandOnly?: true;
   /** Its entry point is a script that runs its arguments; those that begin with a hyphen go to `program`. */
   readonly wrapped?: true;
+  /** One of `files`. bash runs it in place of `program`, unless the pod gives a command. */
+  readonly startScript?: string;
   /** Programs that only images like this one hold, by their names below `images/`. */
   readonly programs?: readonly string[];
   /** Further names of `program` and of the server that is described here, as a pod's command may call it. */
@@ -31,8 +33,8 @@ export interface KnownImage {
 
 /**
  * Describes a server that needs no program of its own. Texts may hold `{hostname}`, `{address}`, `{version}`, `{major}`, `{tag}`,
- * `{image}`, `{ports}`, `{time}` (ISO 8601), `{id}`, `{env:NAME}`, `{flag:name}` and, for a request, `{method}`, `{path}`, `{remote}`,
- * `{host}`, `{headers}`, `{count}`, `{uptime}`.
+ * `{image}`, `{ports}`, `{time}` (ISO 8601), `{id}`, `{env:NAME}`, `{flag:name}` and, for a request, `{method}`, `{path}`, `{host}`,
+ * `{remote}` (with port), `{client}` (without), `{Headers}` (as sent), `{header-list}` (`name=value`), `{count}`, `{uptime}`.
  */
 export interface ServerDescription {
   /** Where it listens unless a flag or PORT says otherwise. Without ports it runs but does not listen. */

@@ -1,5 +1,6 @@
 // All known images, and the rules for which other names exist. A mistyped name must fail as at the real registry.
 import { addons } from './addons.ts';
+import { bitnami } from './bitnami.ts';
 import { databases } from './databases.ts';
 import { demos } from './demos.ts';
 import type { KnownImage } from './known-image.ts';
@@ -10,7 +11,10 @@ import { hasTag } from './tags.ts';
 import { web } from './web.ts';
 
 export const knownImages: ReadonlyMap<string, KnownImage> = new Map(
-  [...systems, ...languages, ...databases, ...web, ...monitoring, ...demos, ...addons].map((image) => [image.repository, image]),
+  [...systems, ...languages, ...databases, ...web, ...monitoring, ...demos, ...addons, ...bitnami].map((image) => [
+    image.repository,
+    image,
+  ]),
 );
 
 /**
@@ -39,10 +43,19 @@ const kubernetesFolders = new Set(
   prometheus-adapter provider-aws provider-os sig-storage security-profiles-operator kustomize kwok networking`.split(/\s+/),
 );
 
+/** Places that hold copies of Docker Hub's images, and the originals. */
+const copies: readonly (readonly [RegExp, string])[] = [
+  [/^(public\.ecr\.aws\/docker|mirror\.gcr\.io|registry-1\.docker\.io)\//, 'docker.io/'],
+  [/^(public\.ecr\.aws\/bitnami|docker\.io\/bitnami(legacy|secure))\//, 'docker.io/bitnami/'],
+  [/^public\.ecr\.aws\/(nginx|ubuntu|debian|amazonlinux)\/(?=\1$)/, 'docker.io/library/'],
+  [/^docker\.io\/(?=[^/]+$)/, 'docker.io/library/'],
+];
+
 export type Existence = { readonly known: KnownImage } | 'unknown' | 'no such tag' | 'no such repository';
 
-/** `repository` with its registry, e.g. `docker.io/library/nginx`; `tag` undefined when a digest was asked for. */
-export function findExistence(repository: string, tag: string | undefined): Existence {
+/** `name` with its registry, e.g. `docker.io/library/nginx`; `tag` undefined when a digest was asked for. */
+export function findExistence(name: string, tag: string | undefined): Existence {
+  const repository = copies.reduce((each, [prefix, original]) => each.replace(prefix, original), name);
   const known = knownImages.get(repository);
   if (known !== undefined) return tag === undefined || hasTag(known.tags, tag) ? { known } : 'no such tag';
   const [host = '', first = '', ...rest] = repository.split('/');

@@ -7,7 +7,7 @@ const linux = [alpine, debian, ubuntu];
 const nginxTags = { versions: '1.7..1.31', flavours: [alpine, debian, 'slim', 'perl', 'otel', 'mainline', 'stable'] };
 const page = (title: string, body = ''): string =>
   `<!DOCTYPE html>\n<html>\n<head><title>${title}</title></head>\n<body>\n<h1>${title}</h1>\n${body}</body>\n</html>\n`;
-const accessLog = '{remote} - - [{time}] "{method} {path} HTTP/1.1" {status}';
+const accessLog = '{client} - - [{time}] "{method} {path} HTTP/1.1" {status}';
 
 export const web: readonly KnownImage[] = [
   {
