@@ -75,6 +75,7 @@ const mongosh = 'mongosh -u root -p x --eval';
 it.each([
   ['redis', 'redis-cli ping; redis-cli --no-auth-warning -a secret config get maxmemory', /^NOAUTH.*\nmaxmemory\n2097152\n$/],
   ['redis', String.raw`printf '*2\r\n$4\r\nAUTH\r\n$6\r\nsecret\r\nPING\r\n' | telnet localhost 6379`, /^Connected.*\n\+OK\r\n\+PONG\r\n$/],
+  ['redis', 'export REDISCLI_AUTH=secret; redis-cli set a 1 ex 2; sleep 3; redis-cli exists a', /^OK\n0\n$/],
   ['redis', 'top -bn1', /%CPU COMMAND\n[^]* 8m .* redis-server /],
   ['bpg', 'psql -U postgres -c "select 1"', /fe_sendauth: no password supplied/],
   ['pg', 'psql -U postgres -h localhost -tAc "select name from cats"; psql --version', /^O'Hara\npsql \(PostgreSQL\) 16\n$/],
@@ -87,7 +88,8 @@ it.each([
   ['pg', 'export PGUSER=postgres; createdb b; pg_dump | psql b; psql b -tAc "select * from cats"', /\n1\|O'Hara\n$/],
   [
     'mysql',
-    `export MYSQL_PWD=x; mysql shop -e 'insert into cats values (7, "a\\"b")'; mysqldump -B shop | sed s/shop/b/ | mysql; mysql -sNe 'select * from b.cats'`,
+    `export MYSQL_PWD=x; mysql shop -e 'insert into cats values (7, "a\\"b")'
+    mysqldump -B shop | sed s/shop/b/ | mysql; mysql -sNe 'select * from b.cats'`,
     /^1\tO'Hara\n7\ta"b\n$/,
   ],
   [

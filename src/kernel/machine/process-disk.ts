@@ -31,7 +31,7 @@ export class ProcessDisk extends DiskView {
 
   override read(path: string): unknown {
     const entry = this.entryAt(path);
-    if (entry === undefined) return super.read(path);
+    if (entry === undefined) return super.read(path) ?? (path === '/etc/hostname' ? `${this.process.host.hostname}\n` : undefined);
     const { disk, argv0, env } = entry.host;
     if (entry.name === 'root') return disk.read(entry.rest);
     if (entry.name === 'cmdline') return terminated([argv0.replace(/^images\//, ''), ...entry.args]);

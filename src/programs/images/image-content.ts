@@ -69,7 +69,8 @@ export function contentOf(image: KnownImage, tag: string, digest: string): Image
   if (image.server !== undefined) content.server = image.server;
   if (Object.keys(env).length > 0) content.env = env;
   if (image.user !== undefined) content.user = `${image.user}`;
-  const files = { ...systemFiles(image.repository, tag), ...image.files };
+  const entryPoint = image.wrapped === true ? { '/usr/local/bin/docker-entrypoint.sh': '#!/bin/sh\nexec "$@"\n' } : {};
+  const files = { ...systemFiles(image.repository, tag), ...entryPoint, ...image.files };
   if (Object.keys(files).length > 0) content.files = files;
   return content;
 }

@@ -48,6 +48,8 @@ export function* runProgram(
   if (shell.os?.hasProgram(program) === true) return yield* runProcess(shell, { program, args, env }, streams);
   const applet = shell.applets.get(program);
   if (applet !== undefined) return yield* runApplet(shell, applet, args, env, streams);
+  const onPath = (env['PATH'] ?? '').split(':').find((folder) => slash < 0 && isFile(disk, `${folder}/${word}`));
+  if (onPath !== undefined) return yield* runProgram(shell, `${onPath}/${word}`, args, streams, assigned, replaces);
   const held = programOfImage(shell, program);
   if (held !== undefined) return yield* runProcess(shell, { program: held, args, argv0: word, env }, streams, replaces);
   streams.err(`${shell.name}: ${word}: ${shell.name.includes('bash') ? 'command not found' : 'not found'}\n`);

@@ -197,6 +197,7 @@ it.each([
   ],
   ['cd /tmp; ln -s a a; cat a 2>/dev/null || test -L a && ln -sf /dev/stdout a && echo b > a', 'b\n'],
   [`echo '{"a":[1,"x"]} {"a":[]}' | jq -rc --arg b y '.a[1] // $b'; echo null | jq -e . > /dev/null; echo $?`, 'x\ny\n1\n'],
+  ["echo 'echo $1' > /tmp/mine; PATH=/tmp:$PATH mine a; cat /etc/hostname", 'a\nlaptop\n'],
   ['f=$(mktemp -d)/f; echo a > $f; cat $f', 'a\n'],
 ])('bash: %s', (script, text) => expect(run(script, { program: 'bash', privileged: false }).text).toBe(text));
 

@@ -4,6 +4,7 @@ import { NetworkError } from '../../../kernel/network/network-error.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { DnsError } from '../../../wire/dns-resolver.ts';
 import { imageProgram } from '../image-content.ts';
+import { withVersion } from './entry-point.ts';
 import { type MongoAnswer, type MongoQuestion, protocol } from './mongo.ts';
 import { type Callable, Dynamic, runScript, ScriptError } from './mongo-script.ts';
 import { SessionClient } from './session-server.ts';
@@ -173,4 +174,6 @@ const shellNamed = (program: string): Program => ({
   },
 });
 
-export const mongoShells: readonly Program[] = ['mongosh', 'mongo'].map(shellNamed);
+export const mongoShells: readonly Program[] = ['mongosh', 'mongo']
+  .map(shellNamed)
+  .map(withVersion((name, version) => (name === 'mongosh' ? '2.5.8' : `MongoDB shell version v${version}`)));

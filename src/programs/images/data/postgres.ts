@@ -289,7 +289,8 @@ function* runScript(host: Host, client: SessionClient<SqlQuestion, SqlAnswer>, s
   const sql = replaceCopies(script)
     .replace(/^\s*\\c(?:onnect)?\s+(\S+)/gm, 'USE $1;')
     .replace(/^\s*\\q\s*$[^]*/m, '')
-    .replace(/^\s*\\l.*$/m, 'SHOW databases;');
+    .replace(/^\s*\\l.*$/m, 'SELECT datname AS "Name" FROM pg_database ORDER BY datname;')
+    .replace(/^\s*\\du.*$/m, 'SELECT rolname AS "Role name" FROM pg_roles ORDER BY rolname;');
   const isTableList = /^\s*\\dt?\b/.test(script);
   const { results, error, tables = [] } = yield* client.ask({ sql: isTableList ? '' : sql }, sql.slice(0, 60));
   if (isTableList) {
@@ -306,7 +307,7 @@ function* runScript(host: Host, client: SessionClient<SqlQuestion, SqlAnswer>, s
 
 function show({ titles, rows = [], tag }: SqlResult, { isBare, isPlain }: OutputFormat): string {
   if (titles === undefined) return `${tag}\n`;
-  const names = titles.map((title) => title.replace(/^.*\W.*$|^\d+$/, (text) => /^(\w+)\(/.exec(text)?.[1] ?? '?column?'));
+  const names = titles.map((title) => title.replace(/^.*[^\w ].*$|^\d+$/, (text) => /^(\w+)\(/.exec(text)?.[1] ?? '?column?'));
   const texts = rows.map((row) => row.map((value) => (value === null ? '' : `${value}`)));
   const footer = `(${rows.length} row${rows.length === 1 ? '' : 's'})\n`;
   if (isPlain)

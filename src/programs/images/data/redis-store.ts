@@ -1,4 +1,4 @@
-// Redis's keys and the commands on them, as far as people type them: strings, lists, sets, hashes, sorted sets, expiry.
+// Redis's keys and the commands on them, as far as people type them: strings, lists, sets, hashes, expiry.
 
 /** `{ok}` is a status, `null` is nil; a string is a value. */
 export type Reply = string | number | null | { readonly ok: string } | { readonly error: string } | readonly Reply[];

@@ -63,7 +63,7 @@ class RedisServer {
     this.#host = host;
     this.#settings = settings;
     this.#path = `${settings.get('dir') ?? '/data'}/${settings.get('dbfilename') ?? 'dump.rdb'}`;
-    this.#store = new RedisStore(host.clock.wallMs, (host.disk.read(this.#path) as readonly SavedKey[] | undefined) ?? []);
+    this.#store = new RedisStore(() => host.clock.wallMs(), (host.disk.read(this.#path) as readonly SavedKey[] | undefined) ?? []);
     this.#master = settings.get('replicaof') ?? settings.get('slaveof');
   }
 
@@ -215,7 +215,7 @@ class RedisServer {
           if ('error' in reply) throw new NetworkError('ECONNRESET', reply.error);
           const [position, text] = reply;
           if (seen < 0) {
-            this.#store = new RedisStore(this.#host.clock.wallMs, JSON.parse(text) as readonly SavedKey[]);
+            this.#store = new RedisStore(() => this.#host.clock.wallMs(), JSON.parse(text) as readonly SavedKey[]);
             this.log('*', 'MASTER <-> REPLICA sync: Finished with success');
           } else for (const words of JSON.parse(text) as readonly Question[]) this.#store.run(words);
           seen = Number(position);

@@ -93,7 +93,13 @@ export const systems: readonly KnownImage[] = [
   },
   { repository: 'docker.io/progrium/stress', tags: {}, megabytes: 110, program: 'stress', programs: ['stress'] },
   { repository: 'docker.io/vish/stress', tags: {}, megabytes: 4, program: 'vish-stress', programs: ['vish-stress'] },
-  { repository: 'docker.io/bitnami/kubectl', tags: {}, megabytes: 80, program: 'kubectl', user: 1001 },
+  {
+    repository: 'docker.io/bitnami/kubectl',
+    tags: { versions: '1.12..1.36', flavours: ['debian', 'r?\\d+'] },
+    megabytes: 80,
+    program: 'kubectl',
+    user: 1001,
+  },
   { repository: 'registry.k8s.io/kubectl', tags: { versions: '1.32..1.36', withoutLatest: true }, megabytes: 18, program: 'kubectl' },
   { repository: 'registry.k8s.io/busybox', tags: { versions: '1.24..1.27' }, megabytes: 0.7, ...system },
 ];

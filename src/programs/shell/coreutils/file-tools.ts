@@ -32,7 +32,7 @@ const ls = simple('ls', (host, args) => {
     const size = link?.length ?? (folder ? 4096 : usedBytes(host.disk, path));
     const { uid = 0, gid = 0 } = link === undefined ? host.disk.attributes(path) : {};
     const mode = `${folder ? 'd' : '-'}${permissionText(modeOf(host, path))}`;
-    const date = formatDate(host.clock.wallMs() - host.disk.ageMs(path), '%b %e %H:%M');
+    const date = formatDate(writtenMs(host, path), '%b %e %H:%M');
     return (
       `${link === undefined ? mode : 'lrwxrwxrwx'}    1 ${ownerText(uid).padEnd(8)} ` +
       `${ownerText(gid).padEnd(8)} ${String(size).padStart(9)} ${date} ${name}${link === undefined ? '' : ` -> ${link}`}`
@@ -63,6 +63,8 @@ const ls = simple('ls', (host, args) => {
   });
   return code;
 });
+
+const writtenMs = ({ clock, disk }: Host, path: string): number => Math.ceil(clock.wallMs() - disk.ageMs(path));
 
 function modeOf(host: Host, path: string): number {
   return host.disk.attributes(path).mode ?? (isFile(host.disk, path) ? 0o644 : 0o755);
@@ -319,7 +321,7 @@ function statText(host: Host, path: string, shown: string, format: string): stri
     g: String(gid),
     G: ownerText(gid),
     n: shown,
-    Y: String(Math.floor((host.clock.wallMs() - host.disk.ageMs(path)) / 1000)),
+    Y: String(Math.floor(writtenMs(host, path) / 1000)),
     s: String(usedBytes(host.disk, path)),
     F: isFile(host.disk, path) ? 'regular file' : 'directory',
   };

@@ -30,9 +30,8 @@ const top = applet('top', function* ({ proc, clock, output }, args) {
     const { memoryBytes, usedBytes } = proc.hardware();
     const row = (cells: readonly (string | number)[], command: string): void =>
       output.write(`${cells.map((cell) => `${cell}`.padStart(7)).join(' ')} ${command}\n`);
-    output.write(
-      `${round === 0 ? '' : '\n'}Mem: ${Math.floor(usedBytes / 1024)}K used, ${Math.max(0, Math.floor((memoryBytes - usedBytes) / 1024))}K free\n`,
-    );
+    const [used, free] = [usedBytes, Math.max(0, memoryBytes - usedBytes)].map((bytes) => Math.floor(bytes / 1024));
+    output.write(`${round === 0 ? '' : '\n'}Mem: ${used}K used, ${free}K free\n`);
     row(['PID', 'PPID', 'USER', 'STAT', 'RSS', '%MEM', '%CPU'], 'COMMAND');
     const share = ({ pid, cpuMs }: VisibleProcess): number => (100 * (cpuMs - (before.get(pid) ?? 0))) / waitMs;
     for (const each of [...proc.processes()].sort((a, b) => share(b) - share(a))) {

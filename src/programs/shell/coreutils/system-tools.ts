@@ -180,6 +180,8 @@ export const systemTools: readonly Program[] = [
   uname,
   watch,
   timeout,
+  // Nothing sends SIGHUP here.
+  applet('nohup', (host, args) => runOther(host, args)),
   time,
   simple('sysctl', (host, args) => {
     let code = 0;
