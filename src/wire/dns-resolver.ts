@@ -120,7 +120,8 @@ function* askServers(host: Host, config: ResolverConfig, name: string, query: Pi
       else return { server, records: got.answer.records };
     }
   }
-  throw new DnsError(`lookup ${name} on ${last.server}:53: ${last.failure}`, false, last.timedOut);
+  // A machine without a name server knows only the names of its hosts file.
+  throw new DnsError(`lookup ${name} on ${last.server}:53: ${last.failure}`, config.servers.length === 0, last.timedOut);
 }
 
 function* ask(

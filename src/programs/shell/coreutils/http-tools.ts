@@ -256,13 +256,13 @@ function curlOptions(args: readonly string[]): { flags: Set<string>; values: Map
   return { flags, values, operands };
 }
 
-/** Whether the name is unknown, or the address was given and did not answer. A name server that times out is the cluster's own fault. */
-const isUnreachable = (error: unknown, { host }: Url): boolean => (error instanceof DnsError ? !error.isTimeout : isAddress(host));
+/** Whether the name is unknown, or the address was given and did not answer. A name server that fails is the cluster's own fault. */
+const isUnreachable = (error: unknown, { host }: Url): boolean => (error instanceof DnsError ? error.isNotFound : isAddress(host));
 
 function curlFailure(error: unknown, url: Url, elapsedMs: number, fail: (code: number, text: string) => number): number {
   if (error instanceof CurlError) return fail(error.code, error.message);
   if (error instanceof DnsError)
-    return !error.isTimeout
+    return error.isNotFound
       ? fail(6, `Could not resolve host: ${url.host}`)
       : fail(28, `Resolving timed out after ${elapsedMs} milliseconds`);
   if (!(error instanceof NetworkError)) throw error;

@@ -88,7 +88,7 @@ const ping = applet('ping', function* (host, args) {
     address = (yield* resolve(host, name))[0] as string;
   } catch (error) {
     if (!(error instanceof DnsError)) throw error;
-    host.output.error(`ping: bad address '${name}'\n${error.isTimeout ? '' : explainNoInternet(name)}`);
+    host.output.error(`ping: bad address '${name}'\n${error.isNotFound ? explainNoInternet(name) : ''}`);
     return 1;
   }
   host.output.write(`PING ${name} (${address}): 56 data bytes\n`);
