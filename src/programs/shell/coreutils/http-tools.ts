@@ -3,10 +3,11 @@ import { encodeBase64 } from '../../../api/meta/base64.ts';
 import type { Host } from '../../../kernel/host.ts';
 import { NetworkError } from '../../../kernel/network/network-error.ts';
 import type { Task } from '../../../kernel/task.ts';
-import { DnsError, resolve } from '../../../wire/dns-resolver.ts';
+import { DnsError, isAddress, resolve } from '../../../wire/dns-resolver.ts';
 import { HttpClient } from '../../../wire/http-client.ts';
 import { formatBody, formatReason, formatResponseHead } from '../../../wire/http-text.ts';
 import type { HttpRequest, HttpResponse } from '../../../wire/http.ts';
+import { explainNoInternet } from '../../../wire/no-internet.ts';
 import { absolutePath, readFileText } from '../files.ts';
 import { applet, getopt } from './applet.ts';
 import { cookiesFor, saveCookies } from './curl-cookies.ts';
@@ -174,7 +175,9 @@ export const curl = applet('curl', function* (host, args) {
         },
       );
     } catch (error) {
-      return curlFailure(error, url, Math.round(host.clock.nowMs() - startedMs), fail);
+      const code = curlFailure(error, url, Math.round(host.clock.nowMs() - startedMs), fail);
+      if (!silent && isUnreachable(error, url)) host.output.error(explainNoInternet(url.host));
+      return code;
     }
     const location: string | undefined = fetched.response.headers['location'];
     if (!flags.has('L') || location === undefined || fetched.response.status < 300 || fetched.response.status >= 400 || hops > 20) break;
@@ -261,6 +264,9 @@ function curlOptions(args: readonly string[]): { flags: Set<string>; values: Map
   return { flags, values, operands };
 }
 
+/** Whether the name is unknown, or the address was given and did not answer. A name server that fails is the cluster's own fault. */
+const isUnreachable = (error: unknown, { host }: Url): boolean => (error instanceof DnsError ? error.isNotFound : isAddress(host));
+
 function curlFailure(error: unknown, url: Url, elapsedMs: number, fail: (code: number, text: string) => number): number {
   if (error instanceof CurlError) return fail(error.code, error.message);
   if (error instanceof DnsError)
@@ -310,6 +316,7 @@ export const wget = applet('wget', function* (host, args) {
       const reasons: Record<string, string> = { ECONNREFUSED: 'Connection refused', ECONNRESET: 'Connection reset by peer' };
       host.output.error(`wget: can't connect to remote host (${url.host}): ${reasons[error.code] ?? 'No route to host'}\n`);
     } else host.output.error(`wget: ${error instanceof Error ? error.message : String(error)}\n`);
+    if (isUnreachable(error, url)) host.output.error(explainNoInternet(url.host));
     return 1;
   }
   const { response } = fetched;
