@@ -1,5 +1,6 @@
-// Relations between records, and from them a forecast: what remains if a machine fails.
-import type { ObjectRecord, PodRecord, SceneRecord } from './records.ts';
+// Relations between records, and from them a forecast: what remains if a machine, a process or a pod fails.
+import { runtimes } from '../wire/runtimes.ts';
+import type { MachineRecord, ObjectRecord, PodRecord, ProcessRecord, SceneRecord } from './records.ts';
 import type { Sentence } from './sentences.ts';
 import { etcdAfter } from './story/faults/etcd-group.ts';
 
@@ -9,24 +10,77 @@ export function selects(object: ObjectRecord | undefined, pod: PodRecord): boole
   return object?.namespace === pod.namespace && labels.length > 0 && labels.every(([key, value]) => pod.labels[key] === value);
 }
 
-/** One sentence for etcd and one for each Service that would lose something with `machine`. Keys are those of `story.json`. */
-export function forecastLoss(records: readonly SceneRecord[], machine: string): readonly Sentence[] {
-  const sentences: Sentence[] = [];
+/** What the cluster would lose with a machine, a process or a pod, the most important first. Keys are those of `story.json`. */
+export function forecastLoss(records: readonly SceneRecord[], lost: MachineRecord | ProcessRecord | PodRecord): readonly Sentence[] {
+  if (lost.table === 'pod') return [...forecastSuccessor(lost), ...forecastServices(records, (pod) => pod.id === lost.id)];
+  if (lost.table === 'process') return lost.state === 'running' ? forecastProcess(records, lost) : [];
+  if (!lost.on) return [];
+  if (lost.role === 'cloud') return [forecast(lost.name)];
+  if (lost.role !== 'master' && lost.role !== 'etcd' && lost.role !== 'worker') return [forecast(lost.role)];
+  const servers = processesNamed(records, 'kube-apiserver');
+  return [
+    ...forecastEtcd(records, lost.name),
+    ...(servers.some(({ machine }) => machine === lost.name) ? [forecastApi(servers, lost.name)] : []),
+    ...forecastServices(records, (pod) => pod.node === lost.name),
+  ];
+}
+
+const forecast = (what: string, params: Sentence['params'] = {}): Sentence => ({ key: `forecast.${what}`, params });
+
+const processesNamed = (records: readonly SceneRecord[], name: string): readonly ProcessRecord[] =>
+  records.filter((record): record is ProcessRecord => record.table === 'process' && record.name === name);
+
+const countOthers = (processes: readonly ProcessRecord[], machine: string): number =>
+  processes.filter((each) => each.machine !== machine && each.state === 'running').length;
+
+function forecastProcess(records: readonly SceneRecord[], { name, machine, standby }: ProcessRecord): readonly Sentence[] {
+  switch (name) {
+    case 'etcd':
+      return forecastEtcd(records, machine);
+    case 'kube-apiserver':
+      return [forecastApi(processesNamed(records, name), machine)];
+    case 'kube-scheduler':
+    case 'kube-controller-manager':
+      if (standby) return [forecast('standby')];
+      return [forecast(countOthers(processesNamed(records, name), machine) > 0 ? 'takeover' : name)];
+    case 'kubelet':
+    case 'kube-proxy':
+      return [forecast(name)];
+    default:
+      return Object.values(runtimes).some(({ unit }) => unit === name) ? [forecast('runtime')] : [];
+  }
+}
+
+function forecastEtcd(records: readonly SceneRecord[], machine: string): readonly Sentence[] {
   const { members, together, needed } = etcdAfter(records, { machine });
-  if (members.includes(machine)) {
-    const loss = together.length === 0 ? 'forecast.no-member' : 'forecast.no-majority';
-    sentences.push({ key: together.length >= needed ? 'forecast.majority' : loss, params: { left: together.length, all: members.length } });
-  }
-  const off = records.flatMap((record) => (record.table === 'machine' && !record.on ? [record.name] : []));
-  const ready = records.filter(
-    (record): record is PodRecord => record.table === 'pod' && record.mark === 'ready' && !off.includes(record.node),
-  );
-  for (const service of records) {
-    if (service.table !== 'object' || service.kind !== 'Service') continue;
-    const endpoints = ready.filter((pod) => selects(service, pod));
-    const left = endpoints.filter((pod) => pod.node !== machine).length;
-    const key = left === 0 ? 'forecast.no-endpoint' : 'forecast.endpoints';
-    if (left < endpoints.length) sentences.push({ key, params: { name: service.name, left, all: endpoints.length } });
-  }
-  return sentences;
+  if (!members.includes(machine)) return [];
+  const loss = together.length === 0 ? 'no-member' : 'no-majority';
+  return [forecast(together.length >= needed ? 'majority' : loss, { left: together.length, all: members.length })];
+}
+
+function forecastApi(servers: readonly ProcessRecord[], machine: string): Sentence {
+  const left = countOthers(servers, machine);
+  return forecast(left === 0 ? 'no-api' : 'api', { left, all: servers.length });
+}
+
+/** One sentence for each Service that loses an endpoint. The user's Services come before the system's. */
+function forecastServices(records: readonly SceneRecord[], isLost: (pod: PodRecord) => boolean): readonly Sentence[] {
+  const off = new Set(records.flatMap((record) => (record.table === 'machine' && !record.on ? [record.name] : [])));
+  const ready = records.filter((record): record is PodRecord => record.table === 'pod' && record.mark === 'ready' && !off.has(record.node));
+  return records
+    .filter((record): record is ObjectRecord => record.table === 'object' && record.kind === 'Service')
+    .sort((a, b) => Number(a.namespace === 'kube-system') - Number(b.namespace === 'kube-system'))
+    .flatMap((service) => {
+      const endpoints = ready.filter((pod) => selects(service, pod));
+      const [all, left] = [endpoints.length, endpoints.filter((pod) => !isLost(pod)).length];
+      return left === all ? [] : [forecast(left === 0 ? 'no-endpoint' : 'endpoints', { name: service.name, left, all })];
+    });
+}
+
+/** Whether a deleted pod comes back. It says nothing of other owners, such as a Job that may have finished. */
+function forecastSuccessor({ owner, isStatic, mark }: PodRecord): readonly Sentence[] {
+  if (isStatic) return [forecast('static-pod')];
+  if (owner === null) return [forecast('bare-pod')];
+  const replaces = ['ReplicaSet', 'StatefulSet', 'DaemonSet', 'ReplicationController'].includes(owner.kind);
+  return replaces && mark !== 'terminating' ? [forecast('replaced', { kind: owner.kind, name: owner.name })] : [];
 }

@@ -10,7 +10,7 @@ import { slotRect, slotsOf, type PodGrid } from './pod-grid.ts';
 export const detailedHeight = 40;
 /** The share of a cell's height that its name takes. */
 const nameShare = 0.34;
-const grounds: Readonly<Record<NodeState, string>> = { ready: 'raised', notReady: 'bad', off: 'text-soft', noNode: 'line' };
+const grounds: Readonly<Record<NodeState, string>> = { ready: 'good-soft', notReady: 'bad', off: 'text-soft', noNode: 'line' };
 
 /** The area of a cell's pods, and a grid of squares with room for `slots`. */
 export function cellGrid({ x, y, w, h }: Rect, slots: number): { readonly area: Rect; readonly grid: PodGrid } {

@@ -29,11 +29,11 @@ export function actionsFor(thing: ThingId): ThingActions | undefined {
   const record = recordOf(scene.store.getState(), thing);
   switch (record?.table) {
     case 'machine':
-      return machineActions(record);
+      return { ...machineActions(record), forecast: forecastOf(record) };
     case 'process':
-      return processActions(record);
+      return { ...processActions(record), forecast: forecastOf(record) };
     case 'pod':
-      return podActions(record);
+      return { ...podActions(record), forecast: forecastOf(record) };
     case 'wire':
       return wireActions(record);
     case 'object':
@@ -42,6 +42,11 @@ export function actionsFor(thing: ThingId): ThingActions | undefined {
       return undefined;
   }
 }
+
+const forecastOf = (lost: MachineRecord | ProcessRecord | PodRecord): readonly string[] =>
+  forecastLoss([...scene.records()], lost)
+    .slice(0, 3)
+    .map(say);
 
 const plain = (label: string, run: () => void): MenuItem => ({ label, run });
 const danger = (label: string, run: () => void): MenuItem => ({ label, run, isDanger: true });
@@ -63,11 +68,6 @@ function machineActions({ name, role, on }: MachineRecord): ThingActions {
   };
   return {
     name: role === 'client' ? t('role.client') : name,
-    forecast: on
-      ? forecastLoss([...scene.records()], name)
-          .slice(0, 3)
-          .map(say)
-      : [],
     main: [
       on ? powerOff : plain(t('menu.powerOn'), () => act.power(name, true)),
       isolation === undefined

@@ -1,0 +1,75 @@
+// The forecasts of the menu, each compared with what the fault then does.
+import { describe, expect, test } from 'vitest';
+import { LiveRun } from '../session/live-run.ts';
+import { openCluster } from '../session/open-cluster.ts';
+import type { PresetName } from '../session/protocol.ts';
+import { forecastLoss } from './impact.ts';
+import type { NodeRecord, PodRecord } from './records.ts';
+import { leaderOf } from './story/leaders.ts';
+import { parseAction } from './story/testing/play.ts';
+import { say } from './story/testing/words.ts';
+
+function start(preset: PresetName) {
+  const live = new LiveRun(openCluster, { version: 1, preset, seed: 1, epochMs: 1_767_225_600_000, inputs: [] });
+  const records = () => [...live.scene.store.records()];
+  const act = (action: string, seconds: number): void => {
+    live.perform(parseAction(action));
+    live.advance(live.nowMs + seconds * 1000);
+  };
+  live.advance(60_000);
+  act('kubectl create deployment web --image=nginx --replicas=3; kubectl expose deployment web --port=80', 20);
+  return {
+    act,
+    records,
+    pods: (prefix: string) => records().filter((each): each is PodRecord => each.table === 'pod' && each.name.startsWith(prefix)),
+    forecast: (id: string) =>
+      forecastLoss(records(), live.scene.store.get(id) as Parameters<typeof forecastLoss>[1])
+        .map((sentence) => say('en', sentence))
+        .join(' '),
+  };
+}
+
+describe('one master', () => {
+  const { act, forecast, pods, records } = start('default');
+
+  test('a pod with an owner comes back, and a bare one does not', () => {
+    act('kubectl run bare --image=nginx', 10);
+    const [owned] = pods('web-') as [PodRecord];
+    expect(forecast(owned.id)).toMatch(/ReplicaSet web-\w+ creates a new one\. Without it, Service web keeps 2 of 3 endpoints/);
+    expect(forecast(pods('bare')[0]?.id ?? '')).toContain('nobody replaces it');
+    act(`kubectl delete pod bare ${owned.name}`, 15);
+    expect([pods('web-').length, pods('bare').length]).toEqual([3, 0]);
+  });
+
+  test('without the scheduler a new pod gets no node', () => {
+    expect(forecast('process:m-k8s/kube-scheduler')).toContain('new pods get no node');
+    act('freeze m-k8s/kube-scheduler', 0);
+    act('kubectl run waits --image=nginx', 10);
+    expect(pods('waits')).toMatchObject([{ node: '' }]);
+  });
+
+  test('without its kubelet a node turns NotReady within a minute', () => {
+    expect(forecast('process:w1-k8s/kubelet')).toContain('NotReady within a minute');
+    act('freeze w1-k8s/kubelet', 60);
+    expect(records().find((each): each is NodeRecord => each.id === 'node:w1-k8s')?.ready).toBe('Unknown');
+    expect(forecast('process:w1-k8s/kubelet'), 'it is frozen already').toBe('');
+  });
+
+  test('every machine outside the cluster has a sentence', () => {
+    const outside = records().filter((each) => each.table === 'machine' && !each.name.endsWith('-k8s'));
+    expect(outside.length).toBeGreaterThan(2);
+    for (const { id } of outside) expect(forecast(id)).toMatch(/^Without it, /);
+  });
+});
+
+test('among three masters the forecast counts what is left, and a standby takes over', () => {
+  const { act, forecast, records } = start('ha');
+  const leader = leaderOf(records(), 'kube-scheduler') as string;
+  const [other, last] = ['m1-k8s', 'm2-k8s', 'm3-k8s'].filter((name) => name !== leader);
+  expect(forecast(`process:${other}/kube-scheduler`)).toContain('it is not the leader');
+  expect(forecast(`process:${leader}/kube-scheduler`)).toContain('another takes over');
+  expect(forecast(`machine:${leader}`)).toMatch(/etcd keeps its majority: 2 of 3.*keeps 2 of 3 API servers/);
+  act(`off ${leader}`, 25);
+  expect([other, last]).toContain(leaderOf(records(), 'kube-scheduler'));
+  expect(forecast(`machine:${other}`)).toMatch(/etcd can store nothing: 1 of 3 left.*keeps 1 of 3 API servers/);
+});
