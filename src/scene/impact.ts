@@ -15,14 +15,21 @@ export function forecastLoss(records: readonly SceneRecord[], lost: MachineRecor
   if (lost.table === 'pod') return [...forecastSuccessor(lost), ...forecastServices(records, (pod) => pod.id === lost.id)];
   if (lost.table === 'process') return lost.state === 'running' ? forecastProcess(records, lost) : [];
   if (!lost.on) return [];
-  if (lost.role === 'cloud') return [forecast(lost.name)];
-  if (lost.role !== 'master' && lost.role !== 'etcd' && lost.role !== 'worker') return [forecast(lost.role)];
+  const outside = forecastOutside(lost);
+  if (outside !== undefined) return [outside];
   const servers = processesNamed(records, 'kube-apiserver');
   return [
     ...forecastEtcd(records, lost.name),
     ...(servers.some(({ machine }) => machine === lost.name) ? [forecastApi(servers, lost.name)] : []),
     ...forecastServices(records, (pod) => pod.node === lost.name),
   ];
+}
+
+/** What stops with a machine that serves the cluster from outside. Undefined for masters, workers and etcd machines. */
+export function forecastOutside({ name, role }: MachineRecord): Sentence | undefined {
+  if (role === 'master' || role === 'etcd' || role === 'worker') return undefined;
+  // The machines of these two roles differ in their jobs.
+  return forecast(role === 'cloud' || role === 'traffic' ? name : role);
 }
 
 const forecast = (what: string, params: Sentence['params'] = {}): Sentence => ({ key: `forecast.${what}`, params });

@@ -2,6 +2,7 @@
 // timeline.
 import type { TraceEvent } from '../../../kernel/world.ts';
 import type { TracedEvent } from '../../describe-event.ts';
+import { forecastOutside } from '../../impact.ts';
 import type { Moment } from '../../moments.ts';
 import type { Sentence } from '../../sentences.ts';
 import { shortMachine, shortPod } from '../names.ts';
@@ -33,6 +34,9 @@ export class Aftermath extends Teller {
     const [program = ''] = this.process.split('/');
     if (!this.isRepair && explained.includes(program))
       this.tell(root, 'action', `without.${program}`, { node: shortMachine(root.machine) }, this.subject);
+    const machine = context.store.get(`machine:${root.machine}`);
+    const loss = root.data.type === 'machine.off' && machine?.table === 'machine' ? forecastOutside(machine) : undefined;
+    if (loss !== undefined) this.tell(root, 'action', loss.key, loss.params, this.subject);
   }
 
   /** Offers the command that ends the fault, unless the story has a more specific offer. */

@@ -1,0 +1,65 @@
+// A new Service: a controller finds its pods, and every node gets its rules. One of type LoadBalancer then waits for an external address.
+import type { Service } from '../../../api/generated/core-v1.ts';
+import type { EndpointSlice } from '../../../api/generated/discovery-v1.ts';
+import type { TraceEvent } from '../../../kernel/world.ts';
+import type { TracedEvent } from '../../describe-event.ts';
+import type { ObjectChange } from '../../folds/etcd.ts';
+import { shortMachine } from '../names.ts';
+import { machineThing, partThing } from '../story.ts';
+import { text } from '../teller.ts';
+import { Sequel } from './sequel.ts';
+
+/** A cloud takes about ten seconds for an address. */
+const patienceMs = 60_000;
+
+export class NewService extends Sequel {
+  private readonly isBalanced = (this.request.body as Partial<Service> | undefined)?.spec?.type === 'LoadBalancer';
+  readonly title = text('title.service', { name: this.request.name });
+  readonly beats = ['behind', 'rules', ...(this.isBalanced ? ['external-address'] : [])];
+  override readonly answerKey = 'record.printed';
+  private endpoints = -1;
+  /** The address or host name in the Service's status. */
+  private address: string | undefined;
+
+  override changed(event: TraceEvent, { parts, after }: ObjectChange): void {
+    const { name, namespace } = this.request;
+    if (parts.namespace !== namespace) return;
+    if (parts.resource === 'services' && parts.name === name) {
+      const [ingress] = (after as Service | null)?.status?.loadBalancer?.ingress ?? [];
+      this.address = ingress?.ip ?? ingress?.hostname;
+    }
+    const slice = after as EndpointSlice | null;
+    if (parts.resource !== 'endpointslices' || slice?.metadata?.labels?.['kubernetes.io/service-name'] !== name) return;
+    this.endpoints = slice.endpoints?.filter((each) => each.conditions?.ready !== false).length ?? 0;
+    if (!this.teller.once('slice')) return;
+    const key = this.endpoints === 0 ? 'service.nobody' : 'service.behind';
+    this.teller.tell(event, 'behind', key, { name, count: this.endpoints }, [partThing(this.request.server, 'kube-controller-manager')]);
+  }
+
+  override see(event: TraceEvent): void {
+    if (this.teller.has('rules')) return this.awaitAddress(event);
+    const { name, namespace } = this.request;
+    const data = event.data as TracedEvent;
+    if (data.type !== 'kube-proxy.rules' || this.endpoints < 0 || !data.changes.some((each) => each.startsWith(`${namespace}/${name}`)))
+      return;
+    // The masters of a cloud run kube-proxy too, but they are no nodes.
+    if (this.teller.context.store.get(`node:${data.node}`) === undefined) return;
+    this.teller.once('rules');
+    this.teller.tell(event, 'rules', 'service.rules', { node: shortMachine(data.node) }, [partThing(data.node, 'kube-proxy')]);
+    if (!this.isBalanced) this.teller.finish(this.endpoints === 0 ? 'service-empty' : 'service', { name });
+  }
+
+  private awaitAddress(event: TraceEvent): void {
+    const { address, teller } = this;
+    const balancer = machineThing('cloud-lb');
+    const server = partThing(this.request.server, 'kube-apiserver');
+    if (address !== undefined) {
+      const isCloud = teller.context.store.get(balancer) !== undefined;
+      teller.tell(event, 'external-address', isCloud ? 'service.cloud' : 'service.address', { address }, [isCloud ? balancer : server]);
+      teller.finish(isCloud ? 'service-cloud' : 'service-address', { address });
+    } else if (event.atMs > teller.latestMs + patienceMs) {
+      teller.tell(event, 'external-address', 'service.pending', {}, [server]);
+      teller.fail('service-pending');
+    }
+  }
+}
