@@ -3,6 +3,7 @@ import { runtimes } from '../wire/runtimes.ts';
 import type { MachineRecord, ObjectRecord, PodRecord, ProcessRecord, SceneRecord } from './records.ts';
 import type { Sentence } from './sentences.ts';
 import { etcdAfter } from './story/faults/etcd-group.ts';
+import { jobOf } from './well-known.ts';
 
 /** Whether the selector of a workload or a Service matches the pod. Only `matchLabels` counts. */
 export function selects(object: ObjectRecord | undefined, pod: PodRecord): boolean {
@@ -26,10 +27,9 @@ export function forecastLoss(records: readonly SceneRecord[], lost: MachineRecor
 }
 
 /** What stops with a machine that serves the cluster from outside. Undefined for masters, workers and etcd machines. */
-export function forecastOutside({ name, role }: MachineRecord): Sentence | undefined {
-  if (role === 'master' || role === 'etcd' || role === 'worker') return undefined;
-  // The machines of these two roles differ in their jobs.
-  return forecast(role === 'cloud' || role === 'traffic' ? name : role);
+export function forecastOutside(machine: MachineRecord): Sentence | undefined {
+  const job = jobOf(machine);
+  return job === 'master' || job === 'etcd' || job === 'worker' ? undefined : forecast(job);
 }
 
 const forecast = (what: string, params: Sentence['params'] = {}): Sentence => ({ key: `forecast.${what}`, params });

@@ -1,5 +1,6 @@
 // One line of an object for lists, as short as kubectl's columns and in no language: numbers, names, and where a number needs a word, the
 // heading of kubectl's column.
+import { shortAddress } from '../story/names.ts';
 import type { Stored } from './stored-object.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -57,7 +58,9 @@ export function summaryOf(object: Stored): string {
         (port) =>
           `${text(port['port'])}${text(port['nodePort']) === '' ? '' : `:${text(port['nodePort'])}`}/${text(port['protocol']) || 'TCP'}`,
       );
-      return `${text(want['type'])} ${text(want['clusterIP'])} ${ports.join(',')}`.trim();
+      const [ingress = {}] = list(fields(statusFields['loadBalancer'])['ingress']);
+      const address = want['type'] === 'LoadBalancer' ? text(ingress['ip'] ?? ingress['hostname'] ?? '<pending>') : text(want['clusterIP']);
+      return `${text(want['type'])} ${shortAddress(address)} ${ports.join(',')}`.trim();
     }
     case 'EndpointSlice': {
       const all = list(endpoints);

@@ -1,6 +1,7 @@
 // The hover card. For a wire or dot it shows the sender, receiver, identity and message.
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { jobOf } from '../../scene/well-known.ts';
 import { useScene } from '../store/scene-store.ts';
 import { parseThing, useView, type ThingId } from '../store/view-store.ts';
 import type { Place } from '../store/types.ts';
@@ -62,7 +63,7 @@ function MachineText({ name }: { readonly name: string }) {
   return (
     <>
       <strong>
-        {t(`role.${machine.role}`)} {machine.name} · {machine.address}
+        {t(`role.${jobOf(machine)}`)} {machine.name} · {machine.address}
       </strong>
       {machine.zone !== '' && <span>{t('machine.zone', { zone: machine.zone })}</span>}
     </>

@@ -1,10 +1,10 @@
 // Draws a machine outside the cluster (the laptop, a registry, the visitors, the provider) as a small card or a pill.
 import { useTranslation } from 'react-i18next';
 import type { MachineRecord } from '../../scene/records.ts';
+import { jobOf } from '../../scene/well-known.ts';
 import { useScene } from '../store/scene-store.ts';
 import { useView } from '../store/view-store.ts';
 import type { MachineBox } from './layout.ts';
-import { cloudBalancer } from './looks.ts';
 import css from './machine.module.css';
 
 interface OutsideProps {
@@ -17,14 +17,14 @@ export function OutsideCard({ machine, box, light }: OutsideProps) {
   const { t } = useTranslation();
   const { t: word } = useTranslation('picture');
   const isChosen = useView((view) => view.selected === `machine:${machine.name}`);
-  const success = useScene((scene) => (machine.role === 'traffic' ? successOf(scene.traffic.values()) : undefined));
-  const { role, name } = machine;
-  const kind = name === cloudBalancer ? 'load-balancer' : role;
-  const title = role === 'registry' ? name : t(`role.${kind}`);
+  const job = jobOf(machine);
+  const success = useScene((scene) => (job === 'traffic' ? successOf(scene.traffic.values()) : undefined));
+  const { name } = machine;
+  const title = job === 'registry' ? name : t(`role.${job}`);
   const about = (): string => {
     if (!machine.on) return word('outside.off');
     if (success !== undefined) return t('machine.success', { percent: success });
-    return role === 'load-balancer' || role === 'master' || role === 'worker' || role === 'etcd' ? '' : word(`outside.${role}`);
+    return job === 'client' || job === 'registry' || job === 'cloud' ? word(`outside.${job}`) : '';
   };
   return (
     <button
@@ -41,7 +41,7 @@ export function OutsideCard({ machine, box, light }: OutsideProps) {
       data-bad={success !== undefined && success < 100}
       style={{ width: box.w, height: box.h }}
       aria-label={t('machine.label', {
-        role: t(`role.${role}`),
+        role: t(`role.${job}`),
         name,
         address: machine.address,
         state: t(machine.on ? 'machine.on' : 'machine.off'),

@@ -29,9 +29,6 @@ export function processLook(process: ProcessRecord | undefined, on: boolean): Pr
   return process.ready ? 'ready' : 'starting';
 }
 
-/** The provider's machine that serves Services of type LoadBalancer. */
-export const cloudBalancer = 'cloud-lb';
-
 export type NodeState = 'off' | 'ready' | 'notReady' | 'noNode';
 export function nodeState(machine: MachineRecord, node: Pick<NodeRecord, 'ready'> | undefined): NodeState {
   if (!machine.on) return 'off';

@@ -6,7 +6,8 @@ import { parseThing, useView } from '../store/view-store.ts';
 import type { Wish } from './layout.ts';
 import { useLitMachines } from './light.ts';
 import { useShown } from './shown.ts';
-import { cloudBalancer, isSystem } from './looks.ts';
+import { cloudBalancer } from '../../scene/well-known.ts';
+import { isSystem } from './looks.ts';
 
 const isOptional = (role: string | undefined): boolean => role === 'registry' || role === 'traffic' || role === 'cloud';
 

@@ -4,7 +4,8 @@ import type { EndpointSlice } from '../../../api/generated/discovery-v1.ts';
 import type { TraceEvent } from '../../../kernel/world.ts';
 import type { TracedEvent } from '../../describe-event.ts';
 import type { ObjectChange } from '../../folds/etcd.ts';
-import { shortMachine } from '../names.ts';
+import { cloudBalancer } from '../../well-known.ts';
+import { shortAddress, shortMachine } from '../names.ts';
 import { machineThing, partThing } from '../story.ts';
 import { text } from '../teller.ts';
 import { Sequel } from './sequel.ts';
@@ -26,7 +27,7 @@ export class NewService extends Sequel {
     if (parts.namespace !== namespace) return;
     if (parts.resource === 'services' && parts.name === name) {
       const [ingress] = (after as Service | null)?.status?.loadBalancer?.ingress ?? [];
-      this.address = ingress?.ip ?? ingress?.hostname;
+      this.address = ingress?.hostname === undefined ? ingress?.ip : shortAddress(ingress.hostname);
     }
     const slice = after as EndpointSlice | null;
     if (parts.resource !== 'endpointslices' || slice?.metadata?.labels?.['kubernetes.io/service-name'] !== name) return;
@@ -51,7 +52,7 @@ export class NewService extends Sequel {
 
   private awaitAddress(event: TraceEvent): void {
     const { address, teller } = this;
-    const balancer = machineThing('cloud-lb');
+    const balancer = machineThing(cloudBalancer);
     const server = partThing(this.request.server, 'kube-apiserver');
     if (address !== undefined) {
       const isCloud = teller.context.store.get(balancer) !== undefined;

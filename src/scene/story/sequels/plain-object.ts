@@ -1,4 +1,5 @@
 // An object that is only stored and read.
+import { policyAgent } from '../../well-known.ts';
 import { text } from '../teller.ts';
 import { Sequel } from './sequel.ts';
 
@@ -10,6 +11,8 @@ export class PlainObject extends Sequel {
 
   override answered(): void {
     const { kind } = this.request;
+    if (kind === 'NetworkPolicy')
+      return this.teller.finish(this.teller.context.store.get(policyAgent) === undefined ? 'stored-idle-policy' : 'stored-policy');
     const known = kind === 'ConfigMap' || kind === 'Secret' || kind === 'Namespace' ? kind.toLowerCase() : 'plain';
     this.teller.finish(`stored-${known}`, { kind });
   }

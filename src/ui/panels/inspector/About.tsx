@@ -1,6 +1,7 @@
 // One or two sentences about the chosen thing: what it is for, and how it is now.
 import { useTranslation } from 'react-i18next';
-import { chipProcess, cloudBalancer, processLook, sideOf } from '../../canvas/looks.ts';
+import { jobOf, policyAgent } from '../../../scene/well-known.ts';
+import { chipProcess, processLook, sideOf } from '../../canvas/looks.ts';
 import { useScene } from '../../store/scene-store.ts';
 import { parseThing } from '../../store/view-store.ts';
 import css from '../panels.module.css';
@@ -31,11 +32,12 @@ export function About({ thing }: { readonly thing: string }) {
       const node = scene.nodes.get(record.name);
       const state = record.on && node !== undefined ? say(`node.${node.ready}`) : say(`power.${record.on ? 'on' : 'off'}`);
       const cut = sideOf(scene.faults.values(), record.name) === 'small' ? say('cutOff') : '';
-      return [record.name, say(`machine.${record.name === cloudBalancer ? 'cloud-balancer' : record.role}`), cut, state].join('\n');
+      return [record.name, say(`machine.${jobOf(record)}`), cut, state].join('\n');
     }
     const object = scene.objects.get(thing);
-    if (object !== undefined) return [`${object.kind} ${object.name}`, say(object.kind === 'Service' ? 'service' : 'object')].join('\n');
-    return rest;
+    if (object === undefined) return rest;
+    const keys: Record<string, string> = { Service: 'service', NetworkPolicy: scene.objects.has(policyAgent) ? 'policy' : 'idlePolicy' };
+    return [`${object.kind} ${object.name}`, say(keys[object.kind] ?? 'object')].join('\n');
   });
   const [title = '', ...sentences] = text.split('\n');
   return (

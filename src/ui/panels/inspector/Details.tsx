@@ -12,7 +12,7 @@ import { DialogTabs } from '../../design/DialogTabs.tsx';
 import { Choice } from '../../design/Field.tsx';
 import { Gaps } from './Gaps.tsx';
 import { HealthChecks } from './HealthChecks.tsx';
-import { cloudBalancer } from '../../canvas/looks.ts';
+import { cloudBalancer } from '../../../scene/well-known.ts';
 
 type DetailTab = 'why' | 'yaml' | 'events' | 'logs' | 'raft' | 'keys' | 'decisions' | 'rules' | 'way' | 'gaps' | 'health';
 
