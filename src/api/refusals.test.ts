@@ -337,7 +337,7 @@ describe('others', () => {
         },
       },
       [
-        'spec.ingress[0].ports[0].endPort: Invalid value: 79: must be greater than or equal to `port`',
+        'spec.ingress[0].ports[0].endPort: Invalid value: 80: must be greater than or equal to `port`',
         'spec.ingress[0].from[0]: Required value: must specify a peer',
         'spec.ingress[0].from[1].ipBlock.cidr: Invalid value: "10.0.0.1/8": must not have bits set beyond the prefix length',
         'spec.ingress[0].from[1]: Forbidden: may not specify both ipBlock and another peer',

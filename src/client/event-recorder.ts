@@ -185,7 +185,8 @@ class Broadcaster {
       reason: recorded.reason,
       regarding: referenceOf(object, extra.fieldPath),
       ...(extra.related === undefined ? {} : { related: referenceOf(extra.related, undefined) }),
-      note: recorded.message,
+      // The API server refuses a longer note.
+      note: recorded.message.length > 1024 ? `${recorded.message.slice(0, 1020)} ...` : recorded.message,
       type: recorded.type,
     };
     group.sent = [{ name, message: version, firstMs: recorded.wallMs, count: 1 }];

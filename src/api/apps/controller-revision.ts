@@ -19,6 +19,7 @@ export const controllerRevisionKind = declareKind<ControllerRevision>({
   },
   validateUpdate: (next, old) => {
     const errors: FieldErrors = [];
+    checkNonNegative(errors, next.revision, 'revision');
     immutableField(errors, next.data, old.data, 'data');
     return errors;
   },

@@ -1,7 +1,7 @@
 // DaemonSet: a pod on every node that fits.
 import type { FieldError } from '../contract.ts';
 import type { DaemonSet, DaemonSetSpec, DaemonSetUpdateStrategy } from '../generated/apps-v1.ts';
-import { columns, declareKind, fill } from '../kind.ts';
+import { columns, declareKind, fill, mapField } from '../kind.ts';
 import { sameJson } from '../meta/equality.ts';
 import { formatLabelSelector } from '../meta/labels.ts';
 import { defaultTemplate } from '../core/pod-defaults.ts';
@@ -14,7 +14,7 @@ import { statusCounts } from '../validation/status.ts';
 
 function defaultStrategy(strategy: DaemonSetUpdateStrategy | undefined): DaemonSetUpdateStrategy {
   const next = fill(strategy ?? {}, { type: 'RollingUpdate' });
-  if (next.type !== 'RollingUpdate') return next;
+  if (next.type !== 'RollingUpdate') return mapField(next, 'rollingUpdate', (update) => fill(update, { maxUnavailable: 0, maxSurge: 0 }));
   const rollingUpdate = fill(next.rollingUpdate ?? {}, { maxUnavailable: 1, maxSurge: 0 });
   return rollingUpdate === next.rollingUpdate ? next : { ...next, rollingUpdate };
 }

@@ -4,19 +4,13 @@ import type { StatefulSet, StatefulSetSpec } from '../generated/apps-v1.ts';
 import { columns, declareKind, fill, mapField, mapSame } from '../kind.ts';
 import { sameJson } from '../meta/equality.ts';
 import { defaultTemplate } from '../core/pod-defaults.ts';
-import { defaultClaimSpec } from '../core/persistent-volume-claim.ts';
+import { defaultClaimSpec, validateClaimSpec } from '../core/persistent-volume-claim.ts';
 import { age, containerCells } from '../printing/cells.ts';
-import {
-  checkNonNegative,
-  forbidden,
-  invalid,
-  invalidStruct,
-  notSupported,
-  required,
-  type FieldErrors,
-} from '../validation/field-error.ts';
+import { checkNonNegative, checkText, forbidden, invalid, notSupported, required, type FieldErrors } from '../validation/field-error.ts';
 import { validateSelectorAndTemplate } from './workload.ts';
 import { statusCounts } from '../validation/status.ts';
+import { invalidGoStruct } from '../core/go-dump.ts';
+import { isDns1123Label } from '../meta/names.ts';
 
 function defaultStatefulSet(set: StatefulSet): StatefulSet {
   let spec: StatefulSetSpec = fill(set.spec ?? ({} as StatefulSetSpec), {
@@ -30,28 +24,48 @@ function defaultStatefulSet(set: StatefulSet): StatefulSet {
   spec = mapField(spec, 'persistentVolumeClaimRetentionPolicy', (policy) => fill(policy, { whenDeleted: 'Retain', whenScaled: 'Retain' }));
   spec = mapField(spec, 'ordinals', (ordinals) => fill(ordinals, { start: 0 }));
   spec = mapField(spec, 'updateStrategy', (strategy) => {
-    const next = fill(strategy, { type: 'RollingUpdate' });
-    if (next.type !== 'RollingUpdate') return next;
-    const rollingUpdate = fill(next.rollingUpdate ?? {}, { partition: 0 });
-    return rollingUpdate === next.rollingUpdate ? next : { ...next, rollingUpdate };
+    // A strategy that names its type gets no rollingUpdate.
+    const next = strategy.type === undefined ? fill(strategy, { type: 'RollingUpdate', rollingUpdate: {} }) : strategy;
+    return next.type === 'RollingUpdate' ? mapField(next, 'rollingUpdate', (update) => fill(update, { partition: 0 })) : next;
   });
   const template = defaultTemplate(spec.template);
   if (template !== spec.template) spec = { ...spec, template };
   spec = mapField(spec, 'volumeClaimTemplates', (claims) =>
     mapSame(claims, (claim) => {
       const claimSpec = defaultClaimSpec(claim.spec);
-      return claimSpec === claim.spec && claim.kind !== undefined && claim.status?.phase !== undefined
+      return claimSpec === claim.spec &&
+        claim.apiVersion === 'v1' &&
+        claim.kind === 'PersistentVolumeClaim' &&
+        claim.status?.phase !== undefined
         ? claim
         : {
             ...claim,
-            apiVersion: claim.apiVersion ?? 'v1',
-            kind: claim.kind ?? 'PersistentVolumeClaim',
+            apiVersion: 'v1',
+            kind: 'PersistentVolumeClaim',
             spec: claimSpec,
             status: fill(claim.status ?? {}, { phase: 'Pending' }),
           };
     }),
   );
   return spec === set.spec ? set : { ...set, spec };
+}
+
+/** The template as the controller completes it: each claim template is a volume, and the host name is the controller's own. */
+function completedTemplate({ template, volumeClaimTemplates = [] }: StatefulSetSpec): StatefulSetSpec['template'] {
+  if (template.spec === undefined) return template;
+  const names = [...new Set(volumeClaimTemplates.map(({ metadata }) => metadata?.name ?? ''))];
+  const { hostname: _hostname, subdomain: _subdomain, volumes = [], ...spec } = template.spec;
+  const claimed = names.map((name) => ({ name, persistentVolumeClaim: { claimName: name } }));
+  return { ...template, spec: { ...spec, volumes: [...claimed, ...volumes.filter(({ name }) => !names.includes(name))] } };
+}
+
+/** Only a new StatefulSet gets the checks of the fields that cannot change. */
+function validateNewStatefulSet(set: StatefulSet): readonly FieldError[] {
+  const errors: FieldErrors = [];
+  const { serviceName, volumeClaimTemplates } = set.spec;
+  volumeClaimTemplates?.forEach(({ spec = {} }, index) => validateClaimSpec(errors, spec, `spec.volumeClaimTemplates[${index}].spec`));
+  if (serviceName) checkText(errors, serviceName, 'spec.serviceName', isDns1123Label);
+  return [...errors, ...validateStatefulSet(set)];
 }
 
 function validateStatefulSet({ spec }: StatefulSet): readonly FieldError[] {
@@ -64,22 +78,26 @@ function validateStatefulSet({ spec }: StatefulSet): readonly FieldError[] {
   if (!strategy?.type) errors.push(required('spec.updateStrategy'));
   else if (strategy.type === 'OnDelete') {
     if (strategy.rollingUpdate !== undefined)
-      errors.push(invalid('spec.updateStrategy.rollingUpdate', strategy.rollingUpdate, "only allowed for updateStrategy 'RollingUpdate'"));
+      errors.push(
+        invalidGoStruct(
+          'spec.updateStrategy.rollingUpdate',
+          'PartitionedUpdate',
+          strategy.rollingUpdate,
+          "only allowed for updateStrategy 'RollingUpdate'",
+        ),
+      );
   } else if (strategy.type === 'RollingUpdate')
     checkNonNegative(errors, strategy.rollingUpdate?.partition, 'spec.updateStrategy.rollingUpdate.partition');
-  else
-    errors.push(
-      invalidStruct('spec.updateStrategy', { Type: strategy.type, RollingUpdate: null }, "must be 'RollingUpdate' or 'OnDelete'"),
-    );
+  else errors.push(invalidGoStruct('spec.updateStrategy', 'StatefulSetStrategy', strategy, "must be 'RollingUpdate' or 'OnDelete'"));
   for (const name of ['whenDeleted', 'whenScaled'] as const) {
     const value = spec.persistentVolumeClaimRetentionPolicy?.[name];
     if (value !== undefined && value !== 'Retain' && value !== 'Delete')
-      errors.push(notSupported(`spec.persistentVolumeClaimRetentionPolicy.${name}`, value, ['Delete', 'Retain']));
+      errors.push(notSupported(`spec.persistentVolumeClaimRetentionPolicy.${name}`, value, ['Retain', 'Delete']));
   }
   checkNonNegative(errors, spec.replicas, 'spec.replicas');
   checkNonNegative(errors, spec.minReadySeconds, 'spec.minReadySeconds');
   checkNonNegative(errors, spec.ordinals?.start, 'spec.ordinals.start');
-  validateSelectorAndTemplate(errors, 'statefulset', spec.selector, spec.template);
+  validateSelectorAndTemplate(errors, 'statefulset', spec.selector, completedTemplate(spec));
   return errors;
 }
 
@@ -109,7 +127,7 @@ export const statefulSetKind = declareKind<StatefulSet>({
   generation: true,
   initialStatus: () => ({ replicas: 0, availableReplicas: 0 }),
   defaults: defaultStatefulSet,
-  validate: validateStatefulSet,
+  validate: validateNewStatefulSet,
   validateStatus: statusCounts(
     'replicas readyReplicas currentReplicas updatedReplicas availableReplicas observedGeneration collisionCount',
     'readyReplicas currentReplicas updatedReplicas availableReplicas',

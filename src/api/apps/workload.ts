@@ -5,8 +5,8 @@ import type { LabelSelector } from '../generated/meta-v1.ts';
 import { matchesLabelSelector } from '../meta/labels.ts';
 import { validateTemplate } from '../core/pod-validation.ts';
 import { forbidden, invalid, notSupported, required, type FieldErrors } from '../validation/field-error.ts';
-import { validateAnnotations, validateLabels } from '../validation/metadata.ts';
 import { isEmptySelector, validateLabelSelector } from '../validation/selector.ts';
+import { goStruct } from '../core/go-dump.ts';
 
 /** Selector and template of a workload: the selector must pick the template's labels, and the pods must restart always. */
 export function validateSelectorAndTemplate(
@@ -22,19 +22,18 @@ export function validateSelectorAndTemplate(
     errors.push(invalid('spec.selector', selector, `empty selector is invalid for ${kind}`));
   if (selector === undefined && kind !== 'daemonset') errors.push(required('spec.selector'));
   // Validate the template only if the selector is valid, except for DaemonSets.
-  if (isSound || kind === 'daemonset') validateWorkloadTemplate(errors, selector, template, kind === 'statefulset', isSound);
+  if (isSound || kind === 'daemonset') validateWorkloadTemplate(errors, selector, template, templateOwners[kind] ?? 'ReplicaSet', isSound);
   else errors.push(invalid('spec.selector', selector, kind === 'statefulset' ? '' : 'invalid label selector'));
 }
 
-/**
- * With `claimsVolumes`, containers may mount volumes from claim templates, so the pod spec is validated only when the pod is created, as
- * upstream.
- */
+/** The kinds that errors name. A Deployment's template is checked as that of a ReplicaSet. */
+const templateOwners: Readonly<Record<string, string>> = { statefulset: 'StatefulSet', daemonset: 'DaemonSet' };
+
 function validateWorkloadTemplate(
   errors: FieldErrors,
   selector: LabelSelector | undefined,
   template: PodTemplateSpec | undefined,
-  claimsVolumes: boolean,
+  owner: string,
   compares: boolean,
 ): void {
   if (template === undefined) {
@@ -45,20 +44,12 @@ function validateWorkloadTemplate(
   if (compares && (selector === undefined || (!isEmptySelector(selector) && !matchesLabelSelector(selector, template.metadata?.labels)))) {
     errors.push(invalid('spec.template.metadata.labels', template.metadata?.labels ?? null, '`selector` does not match template `labels`'));
   }
-  if (claimsVolumes) {
-    validateLabels(errors, template.metadata?.labels, 'spec.template.labels');
-    validateAnnotations(errors, template.metadata?.annotations, 'spec.template.annotations');
-  } else validateTemplate(errors, template, 'spec.template');
+  validateTemplate(errors, template, 'spec.template');
   if (template.spec?.restartPolicy !== undefined && template.spec.restartPolicy !== 'Always') {
     errors.push(notSupported('spec.template.spec.restartPolicy', template.spec.restartPolicy, ['Always']));
   }
   if (template.spec?.activeDeadlineSeconds !== undefined)
-    errors.push(
-      forbidden(
-        'spec.template.spec.activeDeadlineSeconds',
-        `activeDeadlineSeconds in ${claimsVolumes ? 'StatefulSet' : 'ReplicaSet'} is not Supported`,
-      ),
-    );
+    errors.push(forbidden('spec.template.spec.activeDeadlineSeconds', `activeDeadlineSeconds in ${owner} is not Supported`));
 }
 
 /** A strategy of no known type is quoted whole. */
@@ -68,7 +59,7 @@ export const unknownStrategy = (
   supported: readonly string[],
 ): FieldError => ({
   ...notSupported(field, null, supported),
-  valueText: JSON.stringify({ Type: strategy?.type ?? '', RollingUpdate: strategy?.rollingUpdate ?? null }),
+  valueText: goStruct('UpdateStrategy', strategy ?? {}),
 });
 
 const percentage = /^[0-9]+%$/;
@@ -98,6 +89,6 @@ export function checkNotOver100(errors: FieldErrors, value: number | string | un
   if ((percentOf(value) ?? 0) > 100) errors.push(invalid(field, value, 'must not be greater than 100%'));
 }
 
-/** Zero, as a number or a percentage. */
+/** Zero, as a number or a percentage. A text that is neither counts as zero. */
 export const isZeroAmount = (value: number | string | undefined): boolean =>
-  typeof value === 'number' ? value === 0 : percentOf(value) === 0;
+  typeof value === 'string' ? !(Number.parseInt(value, 10) > 0) : value === 0;

@@ -14,9 +14,11 @@ import { columns, declareKind, fill, mapField, mapSame } from '../kind.ts';
 import type { ApiObject } from '../meta/object.ts';
 import { quantityOf } from '../meta/quantity.ts';
 import { age } from '../printing/cells.ts';
-import { checkOneOf, forbidden, invalid, notSupported, required, type FieldErrors } from '../validation/field-error.ts';
+import { checkOneOf, checkText, forbidden, invalid, notSupported, required, type FieldErrors } from '../validation/field-error.ts';
 import { checkSegment } from '../validation/metadata.ts';
 import { statusCounts } from '../validation/status.ts';
+import { isDns1123Label } from '../meta/names.ts';
+import { checkContainerResourceName } from '../core/resource-validation.ts';
 
 const defaultMetrics: readonly MetricSpec[] = [
   { type: 'Resource', resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: 80 } } },
@@ -85,7 +87,9 @@ function validateMetric(errors: FieldErrors, metric: MetricSpec, field: string):
     if (name === 'object') checkReference(errors, source.describedObject, `${at}.describedObject`);
     if (name === 'resource' || name === 'containerResource') {
       if (!source.name) errors.push(required(`${at}.name`, 'must specify a resource name'));
+      else if (name === 'containerResource') checkContainerResourceName(errors, source.name, `${at}.name`);
       if (name === 'containerResource' && !source.container) errors.push(required(`${at}.container`, 'must specify a container'));
+      else if (name === 'containerResource') checkText(errors, source.container, `${at}.container`, isDns1123Label);
     } else checkSegment(errors, source.metric.name, `${at}.metric.name`, 'must specify a metric name');
     const { target } = source;
     checkTarget(errors, target, `${at}.target`);

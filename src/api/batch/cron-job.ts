@@ -18,7 +18,8 @@ function defaultCronJob(job: CronJob): CronJob {
   });
   const given = spec.jobTemplate?.spec;
   const template = defaultTemplate(given?.template);
-  if (template !== given?.template) spec = { ...spec, jobTemplate: { ...spec.jobTemplate, spec: { ...given, template } } };
+  if (template !== given?.template || spec.jobTemplate.metadata === undefined)
+    spec = { ...spec, jobTemplate: { ...fill(spec.jobTemplate ?? {}, { metadata: {} }), spec: { ...given, template } } };
   return spec === job.spec ? job : { ...job, spec };
 }
 
@@ -38,6 +39,8 @@ function validateCronJob({ metadata, spec }: CronJob): readonly FieldError[] {
   else if (!['Allow', 'Forbid', 'Replace'].includes(spec.concurrencyPolicy))
     errors.push(notSupported('spec.concurrencyPolicy', spec.concurrencyPolicy, ['Allow', 'Forbid', 'Replace']));
   if (spec.jobTemplate?.spec !== undefined) {
+    const { selector } = spec.jobTemplate.spec;
+    if (selector !== undefined) errors.push(invalid('spec.jobTemplate.spec.selector', selector, '`selector` will be auto-generated'));
     if (spec.jobTemplate.spec.manualSelector === true)
       errors.push({
         type: 'NotSupported',

@@ -129,7 +129,7 @@ function intervalOf(text: string, completions: number): Interval | string {
   return limits.length === 2 && first >= last ? `non-increasing order, previous: ${first}, current: ${last}` : [first, last];
 }
 
-function indexesProblem(text: string, completions: number): string | undefined {
+export function indexesProblem(text: string, completions: number): string | undefined {
   let before: number | undefined;
   for (const part of text === '' ? [] : text.split(',')) {
     const interval = intervalOf(part, completions);

@@ -1,17 +1,18 @@
 // Job: pods that run to their end, so many times.
-import type { FieldError } from '../contract.ts';
 import type { Job, JobSpec } from '../generated/batch-v1.ts';
 import { columns, declareKind, fill, mapField, mapSame } from '../kind.ts';
 import { sameJson } from '../meta/equality.ts';
 import { formatLabelSelector, matchesLabelSelector } from '../meta/labels.ts';
 import { humanDuration, parseTime } from '../meta/time.ts';
-import { goTemplateText } from '../core/go-dump.ts';
+import { goTemplateText, invalidGoStruct } from '../core/go-dump.ts';
 import { defaultTemplate } from '../core/pod-defaults.ts';
 import { validateTemplate } from '../core/pod-validation.ts';
 import { age, containerCells } from '../printing/cells.ts';
-import { checkNonNegative, invalid, notSupported, required, type FieldErrors } from '../validation/field-error.ts';
-import { immutableField } from '../validation/metadata.ts';
+import { checkNonNegative, checkOneOf, invalid, notSupported, required, type FieldErrors } from '../validation/field-error.ts';
+import { checkControllerName, immutableField } from '../validation/metadata.ts';
 import { validateJobStatus } from './job-status-validation.ts';
+import { isDns1123Label } from '../meta/names.ts';
+import { validateFailurePolicy, validateIndexLimits, validateSuccessPolicy } from './job-policy-validation.ts';
 
 function defaultJob(job: Job): Job {
   let spec: JobSpec = job.spec ?? ({} as JobSpec);
@@ -40,6 +41,14 @@ function defaultJob(job: Job): Job {
   return next;
 }
 
+const uidLabel = 'batch.kubernetes.io/controller-uid';
+const generatedLabels = ({ metadata: { name, uid = '' } }: Job): Readonly<Record<string, string>> => ({
+  'controller-uid': uid,
+  'job-name': name,
+  [uidLabel]: uid,
+  'batch.kubernetes.io/job-name': name,
+});
+
 /**
  * Generates the selector and labels from the Job's uid, unless manualSelector is set. A Job without labels gets them too, because upstream
  * defaults them from the template when it decodes the Job.
@@ -48,12 +57,9 @@ function withSelector(job: Job): Job {
   if (job.spec.manualSelector === true) return job;
   const uid = job.metadata.uid ?? '';
   const { metadata } = job.spec.template;
-  const labels: Record<string, string> = { ...metadata?.labels };
-  for (const prefix of ['', 'batch.kubernetes.io/']) {
-    labels[`${prefix}controller-uid`] = uid;
-    labels[`${prefix}job-name`] = job.metadata.name;
-  }
-  const selector = { ...job.spec.selector, matchLabels: { ...job.spec.selector?.matchLabels, 'batch.kubernetes.io/controller-uid': uid } };
+  // Labels and a selector that the client sent stay, so a copy of another Job is refused.
+  const labels = { ...generatedLabels(job), ...metadata?.labels };
+  const selector = { ...job.spec.selector, matchLabels: { [uidLabel]: uid, ...job.spec.selector?.matchLabels } };
   // A job that took its template's labels shares them in Go, whatever is written into them later.
   const shared = metadata?.labels !== undefined && job.metadata.labels === metadata.labels ? { metadata: { ...job.metadata, labels } } : {};
   return defaultJob({
@@ -78,50 +84,57 @@ export function validateJobSpec(errors: FieldErrors, spec: JobSpec, field: strin
     'maxFailedIndexes',
   ] as const)
     checkNonNegative(errors, spec[name], `${field}.${name}`);
-  if (spec.completionMode !== undefined && spec.completionMode !== 'NonIndexed' && spec.completionMode !== 'Indexed')
-    errors.push(notSupported(`${field}.completionMode`, spec.completionMode, ['Indexed', 'NonIndexed']));
-  if (spec.completionMode === 'Indexed') {
-    if (spec.completions === undefined) errors.push(required(`${field}.completions`, 'when completion mode is Indexed'));
-    if ((spec.parallelism ?? 0) > 100_000)
-      errors.push(
-        invalid(`${field}.parallelism`, spec.parallelism, 'must be less than or equal to 100000 when completion mode is Indexed'),
-      );
-  } else {
-    if (spec.backoffLimitPerIndex !== undefined)
-      errors.push(invalid(`${field}.backoffLimitPerIndex`, spec.backoffLimitPerIndex, 'requires indexed completion mode'));
-    if (spec.successPolicy !== undefined)
-      errors.push(invalid(`${field}.successPolicy`, spec.successPolicy, 'requires indexed completion mode'));
-  }
   if (spec.maxFailedIndexes !== undefined && spec.backoffLimitPerIndex === undefined)
     errors.push(required(`${field}.backoffLimitPerIndex`, 'when maxFailedIndexes is specified'));
-  spec.podFailurePolicy?.rules?.forEach((rule, index) => {
-    const at = `${field}.podFailurePolicy.rules[${index}]`;
-    if (!['Count', 'FailIndex', 'FailJob', 'Ignore'].includes(rule.action))
-      errors.push(notSupported(`${at}.action`, rule.action, ['Count', 'FailIndex', 'FailJob', 'Ignore']));
-    if (rule.onExitCodes === undefined && (rule.onPodConditions ?? []).length === 0)
-      errors.push(invalid(at, rule, 'specifying one of OnExitCodes and OnPodConditions is required'));
-    if (rule.onExitCodes !== undefined && (rule.onPodConditions ?? []).length > 0)
-      errors.push(invalid(at, rule, 'specifying both OnExitCodes and OnPodConditions is not supported'));
-  });
+  if (spec.managedBy === '') errors.push(required(`${field}.managedBy`));
+  else if (spec.managedBy !== undefined) checkControllerName(errors, spec.managedBy, `${field}.managedBy`, 63);
+  checkOneOf(errors, spec.completionMode, `${field}.completionMode`, ['NonIndexed', 'Indexed']);
+  const isIndexed = spec.completionMode === 'Indexed';
+  if (isIndexed) validateIndexLimits(errors, spec, field);
+  else
+    for (const name of ['backoffLimitPerIndex', 'maxFailedIndexes'] as const)
+      if (spec[name] !== undefined) errors.push(invalid(`${field}.${name}`, spec[name], 'requires indexed completion mode'));
+  validateFailurePolicy(errors, spec, `${field}.podFailurePolicy`);
+  if (spec.successPolicy !== undefined) {
+    if (isIndexed) validateSuccessPolicy(errors, spec, `${field}.successPolicy`);
+    else errors.push(invalidGoStruct(`${field}.successPolicy`, 'SuccessPolicy', spec.successPolicy, 'requires indexed completion mode'));
+  }
+  const replacements = spec.podFailurePolicy === undefined ? ['Failed', 'TerminatingOrFailed'] : ['Failed'];
+  checkOneOf(errors, spec.podReplacementPolicy, `${field}.podReplacementPolicy`, replacements);
   validateTemplate(errors, spec.template, `${field}.template`);
   const policy = spec.template.spec?.restartPolicy;
   if (policy === undefined || policy === 'Always')
     errors.push(required(`${field}.template.spec.restartPolicy`, 'valid values: "OnFailure", "Never"'));
   else if (policy !== 'OnFailure' && policy !== 'Never')
     errors.push(notSupported(`${field}.template.spec.restartPolicy`, policy, ['OnFailure', 'Never']));
-  if (spec.podFailurePolicy !== undefined && policy !== 'Never')
+  else if (spec.podFailurePolicy !== undefined && policy !== 'Never')
     errors.push(invalid(`${field}.template.spec.restartPolicy`, policy, 'only "Never" is supported when podFailurePolicy is specified'));
 }
 
-function validateJob(job: Job): readonly FieldError[] {
-  const errors: FieldErrors = [];
-  validateJobSpec(errors, job.spec, 'spec');
-  if (job.spec.selector === undefined) errors.push(required('spec.selector'));
-  else if (!matchesLabelSelector(job.spec.selector, job.spec.template.metadata?.labels)) {
-    errors.push(
-      invalid('spec.template.metadata.labels', job.spec.template.metadata?.labels ?? null, '`selector` does not match template `labels`'),
-    );
+function checkGeneratedSelector(errors: FieldErrors, job: Job): void {
+  const { selector, template } = job.spec;
+  const labels = template.metadata?.labels;
+  const wanted = generatedLabels(job);
+  for (const [key, value] of Object.entries(wanted)) {
+    const at = `spec.template.metadata.labels[${key}]`;
+    if (labels?.[key] === undefined) errors.push(required(at, `must be '${value}'`));
+    else if (labels[key] !== value) errors.push(invalid(at, labels, `must be '${value}'`));
   }
+  if (!matchesLabelSelector(selector, wanted)) errors.push(invalid('spec.selector', selector, '`selector` not auto-generated'));
+}
+
+function validateJob(job: Job): FieldErrors {
+  const errors: FieldErrors = [];
+  const { selector, template, manualSelector, completionMode, completions = 0 } = job.spec;
+  const labels = template.metadata?.labels;
+  if (manualSelector !== true && selector !== undefined) checkGeneratedSelector(errors, job);
+  validateJobSpec(errors, job.spec, 'spec');
+  if (selector === undefined) errors.push(required('spec.selector'));
+  if (selector === undefined || !matchesLabelSelector(selector, labels))
+    errors.push(invalid('spec.template.metadata.labels', labels, '`selector` does not match template `labels`'));
+  const lastHostname = `${job.metadata.name}-${completions - 1}`;
+  if (completionMode === 'Indexed' && completions > 0 && isDns1123Label(lastHostname).length > 0)
+    errors.push(invalid('metadata.name', job.metadata.name, `will not able to create pod with invalid DNS label: ${lastHostname}`));
   return errors;
 }
 
@@ -165,20 +178,23 @@ export const jobKind = declareKind<Job>({
   validate: validateJob,
   validateStatus: validateJobStatus,
   validateUpdate: (next, old) => {
-    const errors: FieldErrors = [];
-    validateJobSpec(errors, next.spec, 'spec');
-    const elastic =
-      next.spec.completionMode === 'Indexed' && next.spec.completions !== undefined && next.spec.completions === next.spec.parallelism;
-    if (!elastic) immutableField(errors, next.spec.completions, old.spec.completions, 'spec.completions');
+    const errors = validateJob(next);
+    const { completions, parallelism, completionMode } = next.spec;
+    if (completionMode !== 'Indexed') immutableField(errors, completions, old.spec.completions, 'spec.completions');
+    else if (completions !== old.spec.completions && completions !== parallelism)
+      errors.push(invalid('spec.completions', completions, 'can only be modified in tandem with spec.parallelism'));
+    const checkPolicy = (name: 'podFailurePolicy' | 'successPolicy', struct: string): void => {
+      if (!sameJson(next.spec[name], old.spec[name]))
+        errors.push(invalidGoStruct(`spec.${name}`, struct, next.spec[name], 'field is immutable'));
+    };
     immutableField(errors, next.spec.selector, old.spec.selector, 'spec.selector');
     if (!sameJson(comparableTemplate(next, old), comparableTemplate(old, old)))
       errors.push({ ...invalid('spec.template', null, 'field is immutable'), valueText: goTemplateText(next.spec.template) });
     immutableField(errors, next.spec.completionMode, old.spec.completionMode, 'spec.completionMode');
-    immutableField(errors, next.spec.podFailurePolicy, old.spec.podFailurePolicy, 'spec.podFailurePolicy');
+    checkPolicy('podFailurePolicy', 'PodFailurePolicy');
     immutableField(errors, next.spec.backoffLimitPerIndex, old.spec.backoffLimitPerIndex, 'spec.backoffLimitPerIndex');
     immutableField(errors, next.spec.managedBy, old.spec.managedBy, 'spec.managedBy');
-    if (next.spec.successPolicy !== undefined || old.spec.successPolicy !== undefined)
-      immutableField(errors, next.spec.successPolicy, old.spec.successPolicy, 'spec.successPolicy');
+    checkPolicy('successPolicy', 'SuccessPolicy');
     return errors;
   },
   columns: columns('Name Status Completions Duration Age', 'Containers Images Selector'),

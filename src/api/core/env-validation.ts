@@ -18,8 +18,15 @@ const envFieldPaths = [
 const otherFieldPaths = ['metadata.annotations', 'metadata.labels', 'spec.restartPolicy', 'spec.schedulerName', 'status.phase'];
 
 /** Validates a downward API field reference against the `supported` paths. */
-export function checkFieldRef(errors: FieldErrors, { fieldPath }: ObjectFieldSelector, field: string, supported: readonly string[]): void {
-  if (!supported.includes(fieldPath)) reportInvalidFieldRef(errors, fieldPath, field, supported);
+export function checkFieldRef(
+  errors: FieldErrors,
+  { apiVersion = 'v1', fieldPath }: ObjectFieldSelector,
+  field: string,
+  supported: readonly string[],
+): void {
+  if (apiVersion !== 'v1')
+    errors.push(invalid(`${field}.fieldPath`, fieldPath, `error converting fieldPath: unsupported pod version: ${apiVersion}`));
+  else if (!supported.includes(fieldPath)) reportInvalidFieldRef(errors, fieldPath, field, supported);
 }
 
 function reportInvalidFieldRef(errors: FieldErrors, fieldPath: string, field: string, supported: readonly string[]): void {
@@ -68,7 +75,10 @@ export function validateEnv(errors: FieldErrors, { name, value, valueFrom }: Env
   // Fast path for the common cases: a plain value or a single fieldRef.
   const isPlain =
     valueFrom === undefined ||
-    (!value && Object.keys(valueFrom).length === 1 && envFieldPaths.includes(valueFrom.fieldRef?.fieldPath ?? ''));
+    (!value &&
+      Object.keys(valueFrom).length === 1 &&
+      valueFrom.fieldRef?.apiVersion === 'v1' &&
+      envFieldPaths.includes(valueFrom.fieldRef.fieldPath));
   if (!isPlain) validateValueFrom(errors, valueFrom, value, `${field}.valueFrom`);
 }
 

@@ -4,7 +4,7 @@ import type { Event as EventsEvent } from '../generated/events-v1.ts';
 import { columns, declareKind, fill } from '../kind.ts';
 import { translateTimestampSince } from '../meta/time.ts';
 import type { Json } from '../meta/object.ts';
-import { type FieldErrors, invalid } from '../validation/field-error.ts';
+import { validateEventUpdate, validateNewEvent, validateReport } from './event-validation.ts';
 
 const eventColumns = columns('Last_Seen Type Reason Object', 'Subobject Source').concat(columns('Message', 'First_Seen Count# Name'));
 
@@ -110,11 +110,6 @@ function fromEvents(event: EventsEvent): EventLine {
   };
 }
 
-function checkNamespace(of: { readonly namespace?: string } | undefined, namespace: string | undefined): FieldErrors {
-  const expected = of?.namespace ? of.namespace : 'default';
-  return expected === namespace ? [] : [invalid('involvedObject.namespace', of?.namespace ?? '', 'does not match event.namespace')];
-}
-
 export const eventKind = declareKind<Event>({
   kind: 'Event',
   resource: 'events',
@@ -123,7 +118,15 @@ export const eventKind = declareKind<Event>({
   definition: 'io.k8s.api.core.v1.Event',
   nameRule: 'path-segment',
   defaults: (event) => fill(event, { reportingComponent: '', reportingInstance: '' }),
-  validate: (event) => checkNamespace(event.involvedObject, event.metadata.namespace),
+  validate: (event) => {
+    const { involvedObject: regarding, reportingComponent: reportingController = '', message: note = '' } = event;
+    return validateReport(
+      { ...event, regarding, reportingController, note },
+      event.metadata.namespace,
+      Boolean(event.eventTime),
+      'reportingComponent',
+    );
+  },
   columns: eventColumns,
   row: (event, nowMs) => line(fromCore(event), nowMs),
   selectableFields: (event) => {
@@ -149,8 +152,8 @@ export const eventsEventKind = declareKind<EventsEvent>({
   shortNames: ['ev'],
   storagePrefix: 'events',
   definition: 'io.k8s.api.events.v1.Event',
-  nameRule: 'path-segment',
-  validate: (event) => checkNamespace(event.regarding, event.metadata.namespace),
+  validate: validateNewEvent,
+  validateUpdate: validateEventUpdate,
   columns: eventColumns,
   row: (event, nowMs) => line(fromEvents(event), nowMs),
   selectableFields: (event) => {

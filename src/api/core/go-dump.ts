@@ -2,6 +2,9 @@
 // the unified diff of two.
 import type { PodTemplateSpec } from '../generated/core-v1.ts';
 import { diffHunks } from '../printing/diff-hunks.ts';
+import type { FieldError } from '../contract.ts';
+import { invalid } from '../validation/field-error.ts';
+import type { LabelSelector } from '../generated/meta-v1.ts';
 
 /**
  * Fields of the internal structs, in order. `s` text, `n` number, `b` boolean, `p` pointer to a scalar, `m` map, `l` list of scalars, `*X`
@@ -96,15 +99,41 @@ const structTexts: Readonly<Record<string, string>> = {
   TopologySpreadConstraint:
     'MaxSkew:n TopologyKey:s WhenUnsatisfiable:s LabelSelector*LabelSelector ' +
     'MinDomains:p NodeAffinityPolicy:p NodeTaintsPolicy:p MatchLabelKeys:l',
-  LabelSelector: 'MatchLabels/matchLabels:q MatchExpressions/matchExpressions:o',
   PodOS: 'Name:s',
   PodSchedulingGate: 'Name:s',
   PodResourceClaim: 'Name:s ResourceClaimName:p ResourceClaimTemplateName:p',
   PersistentVolumeClaimSpec:
     'AccessModes:l Selector*LabelSelector Resources=VolumeResources VolumeName:s StorageClassName:p ' +
-    'VolumeMode:p DataSource*TypedReference DataSourceRef*TypedReference VolumeAttributesClassName:p',
+    'VolumeMode:p DataSource*LocalTypedReference DataSourceRef*TypedReference VolumeAttributesClassName:p',
   VolumeResources: 'Limits:m Requests:m',
   TypedReference: 'APIGroup/apiGroup:p Kind:s Name:s Namespace:p',
+  LocalTypedReference: 'APIGroup/apiGroup:p Kind:s Name:s',
+  PersistentVolumeSource:
+    'GCEPersistentDisk/gcePersistentDisk*Any AWSElasticBlockStore/awsElasticBlockStore*Any HostPath*HostPath Glusterfs*Any ' +
+    'NFS/nfs*NFS RBD/rbd*Any Quobyte*Any ISCSI/iscsi*Any FlexVolume*Any Cinder*Any CephFS/cephfs*Any FC/fc*Any Flocker*Any ' +
+    'AzureFile*Any VsphereVolume*Any AzureDisk*Any PhotonPersistentDisk*Any PortworxVolume*Any ScaleIO*Any Local*Local ' +
+    'StorageOS/storageos*Any CSI/csi*PersistentCSI',
+  Local: 'Path:s FSType/fsType:p',
+  PersistentCSI:
+    'Driver:s VolumeHandle:s ReadOnly:b FSType/fsType:s VolumeAttributes:m ControllerPublishSecretRef*SecretRef ' +
+    'NodeStageSecretRef*SecretRef NodePublishSecretRef*SecretRef ControllerExpandSecretRef*SecretRef NodeExpandSecretRef*SecretRef',
+  SecretRef: 'Name:s Namespace:s',
+  VolumeNodeAffinity: 'Required*NodeSelector',
+  NodeSelector: 'NodeSelectorTerms[NodeSelectorTerm',
+  NodeSelectorTerm: 'MatchExpressions[NodeRequirement MatchFields[NodeRequirement',
+  NodeRequirement: 'Key:s Operator:s Values:l',
+  PodFailurePolicy: 'Rules[FailureRule',
+  FailureRule: 'Action:s OnExitCodes*ExitCodes OnPodConditions[ConditionPattern',
+  ExitCodes: 'ContainerName:p Operator:s Values:l',
+  ConditionPattern: 'Type:s Status:s',
+  SuccessPolicy: 'Rules[SuccessRule',
+  SuccessRule: 'SucceededIndexes:p SucceededCount:p',
+  UpdateStrategy: 'Type:s RollingUpdate*RollingUpdate',
+  RollingUpdate: 'MaxUnavailable:p MaxSurge:p',
+  StatefulSetStrategy: 'Type:s RollingUpdate*PartitionedUpdate',
+  PartitionedUpdate: 'Partition:n MaxUnavailable:p',
+  ObjectReference: 'Kind:s Namespace:s Name:s UID/uid:s APIVersion/apiVersion:s ResourceVersion:s FieldPath:s',
+  ParentReference: 'Group:s Resource:s Namespace:s Name:s',
 };
 
 interface GoField {
@@ -152,9 +181,16 @@ function goValue(mark: string, type: string, given: unknown, pod: object): unkno
   if (mark === '=') return asGo(type, (given ?? {}) as Readonly<Record<string, unknown>>, pod);
   if (given === undefined || given === null) return null;
   if (type === 'Any') return goNames(given);
+  if (type === 'LabelSelector') return selectorAsGo(given);
   if (mark === '[') return (given as readonly Readonly<Record<string, unknown>>[]).map((each) => asGo(type, each, pod));
   return asGo(type, given as Readonly<Record<string, unknown>>, pod);
 }
+
+/** A selector has JSON names even inside an internal struct. */
+const selectorAsGo = ({ matchLabels, matchExpressions }: LabelSelector): object => ({
+  matchLabels: matchLabels && sorted(matchLabels),
+  matchExpressions,
+});
 
 /** For rare structs: only the given fields, under their Go names. */
 function goNames(value: unknown): unknown {
@@ -167,12 +203,18 @@ function goNames(value: unknown): unknown {
 export const goStruct = (struct: string, value: object): string =>
   JSON.stringify(asGo(struct, value as Readonly<Record<string, unknown>>, value));
 
-type GoStruct = 'PodSpec' | 'PersistentVolumeClaimSpec';
+/** An Invalid error that quotes a struct. */
+export const invalidGoStruct = (field: string, struct: string, value: object | undefined, detail: string): FieldError => ({
+  ...invalid(field, null, detail),
+  valueText: value === undefined ? 'null' : goStruct(struct, value),
+});
+
+type GoStruct = 'PodSpec' | 'PersistentVolumeClaimSpec' | 'PersistentVolumeSource';
 const dump = (struct: GoStruct, spec: object): Readonly<Record<string, unknown>> =>
   asGo(struct, spec as Readonly<Record<string, unknown>>, spec);
 
 export function goDiff(struct: GoStruct, old: object, next: object): string {
-  const text = (spec: object): string => `${JSON.stringify(dump(struct, spec), null, 2)}\n`;
+  const text = (spec: object): string => `${JSON.stringify(dump(struct, spec), null, 1)}\n`;
   return diffHunks(text(old), text(next));
 }
 

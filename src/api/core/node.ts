@@ -88,6 +88,7 @@ export const nodeKind = declareKind<Node>({
     const { podCIDR = '', podCIDRs = [] } = node.spec ?? {};
     // A podCIDR that differs from podCIDRs[0] wins: the client knows only the older field.
     if (podCIDR !== '' && podCIDR !== podCIDRs[0]) return { ...node, spec: { ...node.spec, podCIDRs: [podCIDR] } };
+    if (podCIDR === '' && podCIDRs[0] !== undefined) return { ...node, spec: { ...node.spec, podCIDR: podCIDRs[0] } };
     return node.spec === undefined ? { ...node, spec: {} } : node;
   },
   validate: validateNode,

@@ -27,8 +27,18 @@ export const accessModesText = (modes: readonly string[] | undefined): string =>
     .join(',');
 
 export function defaultClaimSpec(spec: PersistentVolumeClaimSpec | undefined): PersistentVolumeClaimSpec {
-  const next = fill(spec ?? {}, { volumeMode: 'Filesystem', resources: {} });
-  return next.dataSource !== undefined && next.dataSourceRef === undefined ? { ...next, dataSourceRef: next.dataSource } : next;
+  return fill(spec ?? {}, { volumeMode: 'Filesystem', resources: {} });
+}
+
+/** Drops a dataSource that is neither a claim nor a snapshot. Then copies dataSource to dataSourceRef, or the other way. */
+function alignDataSources(claim: PersistentVolumeClaim, old?: PersistentVolumeClaim): PersistentVolumeClaim {
+  const { dataSource, dataSourceRef, ...rest } = claim.spec;
+  const source = dataSourceRef ?? dataSource;
+  if (source === undefined || (dataSource !== undefined && dataSourceRef !== undefined)) return claim;
+  const isKnown = ['/PersistentVolumeClaim', 'snapshot.storage.k8s.io/VolumeSnapshot'].includes(`${source.apiGroup ?? ''}/${source.kind}`);
+  // References to other namespaces are alpha, so the server drops them.
+  const isDropped = dataSourceRef === undefined ? !isKnown && old?.spec.dataSource === undefined : Boolean(dataSourceRef.namespace);
+  return { ...claim, spec: isDropped ? rest : { ...rest, dataSource: source, dataSourceRef: source } };
 }
 
 /** Validates the access modes of a volume or claim. */
@@ -51,15 +61,17 @@ export function validateClaimSpec(errors: FieldErrors, spec: PersistentVolumeCla
   checkOneOf(errors, spec.volumeMode, `${field}.volumeMode`, ['Block', 'Filesystem']);
   for (const [name, source] of Object.entries({ dataSource, dataSourceRef }))
     if (source !== undefined) checkDataSource(errors, source, `${field}.${name}`);
+  if (dataSource !== undefined && dataSourceRef !== undefined && !sameSource(dataSource, dataSourceRef))
+    errors.push(invalid(field, {}, 'must match dataSourceRef'));
   if (spec.volumeAttributesClassName)
     checkText(errors, spec.volumeAttributesClassName, `${field}.volumeAttributesClassName`, isDns1123Subdomain);
 }
 
-function checkDataSource(
-  errors: FieldErrors,
-  { name, kind, apiGroup }: NonNullable<PersistentVolumeClaimSpec['dataSource']>,
-  field: string,
-): void {
+type DataSource = NonNullable<PersistentVolumeClaimSpec['dataSource']>;
+const sameSource = (a: DataSource, b: DataSource): boolean =>
+  a.name === b.name && a.kind === b.kind && (a.apiGroup ?? null) === (b.apiGroup ?? null);
+
+function checkDataSource(errors: FieldErrors, { name, kind, apiGroup }: DataSource, field: string): void {
   if (!name) errors.push(required(`${field}.name`));
   if (!kind) errors.push(required(`${field}.kind`));
   if (apiGroup) checkText(errors, apiGroup, `${field}.apiGroup`, isDns1123Subdomain);
@@ -140,6 +152,8 @@ export const persistentVolumeClaimKind = declareKind<PersistentVolumeClaim>({
     const spec = defaultClaimSpec(claim.spec);
     return spec === claim.spec ? claim : { ...claim, spec };
   },
+  prepareForCreate: alignDataSources,
+  prepareForUpdate: alignDataSources,
   validate: validateClaim,
   validateStatus: ({ status }) => {
     const errors: FieldErrors = [];

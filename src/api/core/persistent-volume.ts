@@ -2,20 +2,41 @@
 import type { PersistentVolume, PersistentVolumeSpec } from '../generated/core-v1.ts';
 import { columns, declareKind, fill } from '../kind.ts';
 import { sameJson } from '../meta/equality.ts';
-import { isDns1123Subdomain } from '../meta/names.ts';
+import { isDns1123Label, isDns1123Subdomain } from '../meta/names.ts';
 import { quantityOf } from '../meta/quantity.ts';
 import { age, unset } from '../printing/cells.ts';
-import { checkOneOf, checkText, forbidden, invalid, notSupported, required, type FieldErrors } from '../validation/field-error.ts';
+import {
+  checkOneOf,
+  checkRequiredText,
+  checkText,
+  forbidden,
+  invalid,
+  notSupported,
+  required,
+  type FieldErrors,
+} from '../validation/field-error.ts';
 import { immutableField } from '../validation/metadata.ts';
 import { accessModesText, checkAccessModes } from './persistent-volume-claim.ts';
 import { validateNodeSelector } from './placement-validation.ts';
 import { checkSources } from './volume-validation.ts';
+import { goDiff, invalidGoStruct } from './go-dump.ts';
+import { definedFields } from '../meta/defined-fields.ts';
 
 /** The volume sources, in upstream's order of validation. */
 const sources = (
   'hostPath gcePersistentDisk awsElasticBlockStore glusterfs flocker nfs rbd quobyte cephfs iscsi cinder fc ' +
   'flexVolume azureFile vsphereVolume photonPersistentDisk portworxVolume azureDisk scaleIO local storageos csi'
 ).split(' ') as readonly (keyof PersistentVolumeSpec)[];
+
+function validateCsi(errors: FieldErrors, csi: NonNullable<PersistentVolumeSpec['csi']>): void {
+  if (!csi.volumeHandle) errors.push(required('spec.csi.volumeHandle'));
+  for (const key of ['controllerPublishSecretRef', 'controllerExpandSecretRef', 'nodePublishSecretRef', 'nodeExpandSecretRef'] as const) {
+    const secret = csi[key];
+    if (secret === undefined) continue;
+    checkRequiredText(errors, secret.name, `spec.csi.${key}.name`, isDns1123Subdomain);
+    checkRequiredText(errors, secret.namespace, `spec.csi.${key}.namespace`, isDns1123Label);
+  }
+}
 
 function validateVolume({ spec }: PersistentVolume): FieldErrors {
   const errors: FieldErrors = [];
@@ -34,12 +55,17 @@ function validateVolume({ spec }: PersistentVolume): FieldErrors {
   }
   const given = sources.filter((name) => spec[name] !== undefined);
   checkSources(errors, given, spec, 'spec');
-  if (given[0] === 'csi' && !spec.csi?.volumeHandle) errors.push(required('spec.csi.volumeHandle'));
+  if (given[0] === 'csi' && spec.csi !== undefined) validateCsi(errors, spec.csi);
   if (given[0] === 'local' && nodeAffinity === undefined) errors.push(required('spec.nodeAffinity', 'Local volume requires node affinity'));
   if (spec.hostPath?.path === '/' && spec.persistentVolumeReclaimPolicy === 'Recycle')
     errors.push(forbidden('spec.persistentVolumeReclaimPolicy', "may not be 'recycle' for a hostPath mount of '/'"));
   if (spec.storageClassName) checkText(errors, spec.storageClassName, 'spec.storageClassName', isDns1123Subdomain);
   checkOneOf(errors, spec.volumeMode, 'spec.volumeMode', ['Block', 'Filesystem']);
+  const { volumeAttributesClassName: attributes } = spec;
+  if (attributes === '') errors.push(required('spec.volumeAttributesClassName', 'an empty string is disallowed'));
+  else if (attributes !== undefined) checkText(errors, attributes, 'spec.volumeAttributesClassName', isDns1123Subdomain);
+  if (attributes !== undefined && spec.csi === undefined)
+    errors.push(required('spec.csi', 'has to be specified when using volumeAttributesClassName'));
   return errors;
 }
 
@@ -51,7 +77,7 @@ export const persistentVolumeKind = declareKind<PersistentVolume>({
   subresources: ['status'],
   storagePrefix: 'persistentvolumes',
   definition: 'io.k8s.api.core.v1.PersistentVolume',
-  initialStatus: () => ({ phase: 'Pending' }),
+  initialStatus: ({ metadata }) => definedFields({ phase: 'Pending', lastPhaseTransitionTime: metadata.creationTimestamp }),
   defaults: (volume) => {
     let spec = fill(volume.spec ?? {}, { persistentVolumeReclaimPolicy: 'Retain', volumeMode: 'Filesystem' });
     if (spec.hostPath !== undefined && spec.hostPath.type === undefined) spec = { ...spec, hostPath: { ...spec.hostPath, type: '' } };
@@ -62,10 +88,22 @@ export const persistentVolumeKind = declareKind<PersistentVolume>({
     const errors = validateVolume(next);
     const source = (spec: PersistentVolumeSpec): object => Object.fromEntries(sources.map((name) => [name, spec[name]]));
     if (!sameJson(source(next.spec), source(old.spec)))
-      errors.push(forbidden('spec.persistentvolumesource', 'spec.persistentvolumesource is immutable after creation'));
+      errors.push(
+        forbidden(
+          'spec.persistentvolumesource',
+          `spec.persistentvolumesource is immutable after creation\n${goDiff('PersistentVolumeSource', old.spec, next.spec)}`,
+        ),
+      );
     immutableField(errors, next.spec.volumeMode, old.spec.volumeMode, 'volumeMode');
     if (old.spec.nodeAffinity !== undefined && !sameJson(next.spec.nodeAffinity, old.spec.nodeAffinity))
-      errors.push(invalid('nodeAffinity', next.spec.nodeAffinity, 'field is immutable, except for updating from beta label to GA'));
+      errors.push(
+        invalidGoStruct(
+          'nodeAffinity',
+          'VolumeNodeAffinity',
+          next.spec.nodeAffinity,
+          'field is immutable, except for updating from beta label to GA',
+        ),
+      );
     return errors;
   },
   columns: columns('Name Capacity Access_Modes Reclaim_Policy Status Claim StorageClass VolumeAttributesClass Reason Age', 'VolumeMode'),

@@ -12,11 +12,14 @@ import type {
   Volume,
 } from '../generated/core-v1.ts';
 import { fill, mapField, mapSame } from '../kind.ts';
+import { addResources, maxResources, type ResourceList } from '../meta/quantity.ts';
 
 /** `latest` and no tag at all are pulled always; a digest never changes. */
 export function defaultPullPolicy(image: string | undefined): 'Always' | 'IfNotPresent' {
   if (image === undefined || image === '') return 'IfNotPresent';
   if (image.includes('@')) return 'IfNotPresent';
+  // A name that cannot be parsed has no tag either.
+  if (/[^\w./:-]|[A-Z][^/:]*$/.test(image.replace(/:[^/]*$/, ''))) return 'IfNotPresent';
   const colon = image.lastIndexOf(':');
   const tag = colon > image.lastIndexOf('/') ? image.slice(colon + 1) : 'latest';
   return tag === 'latest' ? 'Always' : 'IfNotPresent';
@@ -49,9 +52,31 @@ function requestsFromLimits(resources: ResourceRequirements): ResourceRequiremen
   return filled === undefined ? resources : { ...resources, requests: filled };
 }
 
+/** A pod with limits of its own requests what its containers request, and otherwise its limits. */
+function defaultPodResources(own: ResourceRequirements, spec: PodSpec): ResourceRequirements {
+  if (own.limits === undefined) return own;
+  const missing = Object.entries(containerRequests(spec)).filter(
+    ([name]) => /^(cpu|memory)$/.test(name) && own.requests?.[name] === undefined,
+  );
+  return requestsFromLimits(missing.length === 0 ? own : { ...own, requests: { ...own.requests, ...Object.fromEntries(missing) } });
+}
+
+/** The most that the containers request at one time. Sidecars run beside everything that starts after them. */
+function containerRequests({ containers = [], initContainers = [] }: PodSpec): ResourceList {
+  let running: ResourceList = {};
+  let peak: ResourceList = {};
+  for (const container of [...initContainers, ...containers]) {
+    const together = addResources(running, container.resources?.requests ?? {});
+    if (container.restartPolicy === 'Always' || containers.includes(container)) running = together;
+    peak = maxResources(peak, together);
+  }
+  return peak;
+}
+
 export interface DefaultingOptions {
   /** A pod, not a template. */
   readonly pod: boolean;
+  /** A pod on the host's network. A template's ports stay as they are. */
   readonly hostNetwork: boolean;
 }
 
@@ -109,7 +134,9 @@ function defaultVolume(volume: Volume): Volume {
 function defaultOtherVolumeSources(volume: Volume): Volume {
   let next = mapField(volume, 'downwardAPI', (source) => mapField(fill(source, { defaultMode: 420 }), 'items', defaultDownwardItems));
   next = mapField(next, 'ephemeral', (source) =>
-    mapField(source, 'volumeClaimTemplate', (template) => mapField(template, 'spec', (spec) => fill(spec, { volumeMode: 'Filesystem' }))),
+    mapField(source, 'volumeClaimTemplate', (template) =>
+      mapField(fill(template, { metadata: {} }), 'spec', (spec) => fill(spec, { volumeMode: 'Filesystem' })),
+    ),
   );
   next = mapField(next, 'iscsi', (source) => fill(source, { iscsiInterface: 'default' }));
   next = mapField(next, 'rbd', (source) => fill(source, { pool: 'rbd', user: 'admin', keyring: '/etc/ceph/keyring' }));
@@ -127,7 +154,7 @@ function defaultDownwardItems(items: readonly DownwardAPIVolumeFile[]): readonly
 const noSecurityContext = {};
 
 function defaultPodSpec(spec: PodSpec, pod: boolean): PodSpec {
-  const of: DefaultingOptions = { pod, hostNetwork: spec.hostNetwork === true };
+  const of: DefaultingOptions = { pod, hostNetwork: pod && spec.hostNetwork === true };
   let next = fill<PodSpec>(spec, {
     restartPolicy: 'Always',
     dnsPolicy: 'ClusterFirst',
@@ -144,7 +171,7 @@ function defaultPodSpec(spec: PodSpec, pod: boolean): PodSpec {
   next = mapField(next, 'containers', (list) => mapSame(list, (container) => defaultContainer(container, of)));
   next = mapField(next, 'initContainers', (list) => mapSame(list, (container) => defaultContainer(container, of)));
   next = mapField(next, 'ephemeralContainers', (list) => mapSame(list, (container) => defaultContainer(container, of)));
-  if (pod) next = mapField(next, 'resources', requestsFromLimits);
+  if (pod && next.resources !== undefined) next = mapField(next, 'resources', (own) => defaultPodResources(own, next));
   // Upstream does this during decoding, not defaulting.
   if (pod && (next.terminationGracePeriodSeconds ?? 0) < 0) next = { ...next, terminationGracePeriodSeconds: 1 };
   return mapField(next, 'volumes', (list) => mapSame(list, defaultVolume));

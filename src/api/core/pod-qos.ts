@@ -1,4 +1,4 @@
-// The quality-of-service class of a pod, from its containers' requests and limits (pkg/apis/core/helper/qos).
+// The quality-of-service class of a pod, from its own or its containers' requests and limits (pkg/apis/core/helper/qos).
 import type { PodSpec } from '../generated/core-v1.ts';
 import { compareQuantity, quantityOf } from '../meta/quantity.ts';
 
@@ -7,7 +7,9 @@ const counted = ['cpu', 'memory'] as const;
 export function podQosClass(spec: PodSpec): 'Guaranteed' | 'Burstable' | 'BestEffort' {
   let anything = false;
   let guaranteed = true;
-  for (const { resources } of [...(spec.containers ?? []), ...(spec.initContainers ?? [])]) {
+  // The pod's own resources, if it has any, decide alone.
+  const hasOwn = counted.some((name) => (spec.resources?.requests?.[name] ?? spec.resources?.limits?.[name]) !== undefined);
+  for (const { resources } of hasOwn ? [spec] : [...(spec.containers ?? []), ...(spec.initContainers ?? [])]) {
     for (const name of counted) {
       const request = quantityOf(resources?.requests?.[name]);
       const limit = quantityOf(resources?.limits?.[name]);

@@ -28,6 +28,7 @@ import { checkResourceName } from './resource-validation.ts';
 import { checkId, checkProfiles } from './security-validation.ts';
 import { validateVolumes } from './volume-validation.ts';
 import { validatePodClaims } from '../resource/validation.ts';
+import { appArmorPrefix } from '../meta/well-known.ts';
 
 const hasOwnPolicy = ({ restartPolicy, restartPolicyRules }: Container): boolean => (restartPolicy ?? restartPolicyRules) !== undefined;
 
@@ -245,8 +246,33 @@ function validateOs(errors: FieldErrors, spec: PodSpec, field: string): void {
   } else errors.push(name ? notSupported(`${field}.os`, name, ['linux', 'windows']) : required(`${field}.os.name`, 'cannot be empty'));
 }
 
+/** Validates the annotations that Kubernetes itself reads. */
+export function validatePodAnnotations(
+  errors: FieldErrors,
+  annotations: Pod['metadata']['annotations'],
+  spec: PodSpec,
+  field: string,
+): void {
+  for (const key in annotations) {
+    const value = annotations[key] ?? '';
+    const refuse = (detail: string, shown = value): void => void errors.push(invalid(`${field}[${key}]`, shown, detail));
+    if (key === 'kubernetes.io/config.mirror' && !spec.nodeName) refuse('must set spec.nodeName if mirror pod annotation is set');
+    if (
+      key === 'controller.kubernetes.io/pod-deletion-cost' &&
+      !(/^(0|-\d+|[1-9]\d*)$/.test(value) && (Number(value) | 0) === Number(value))
+    )
+      refuse('must be a 32bit integer');
+    if (!key.startsWith(appArmorPrefix)) continue;
+    const container = key.slice(appArmorPrefix.length);
+    const all = [...(spec.containers ?? []), ...(spec.initContainers ?? []), ...(spec.ephemeralContainers ?? [])];
+    if (!all.some(({ name }) => name === container)) refuse('container not found', container);
+    if (!/^(|runtime\/default|unconfined|localhost\/.*)$/.test(value)) refuse(`invalid AppArmor profile name: "${value}"`);
+  }
+}
+
 /** Checks that apply to pods but not to templates. */
-export function validatePod(errors: FieldErrors, { spec }: Pod): void {
+export function validatePod(errors: FieldErrors, { metadata, spec }: Pod): void {
+  validatePodAnnotations(errors, metadata.annotations, spec, 'metadata.annotations');
   validatePodSpec(errors, spec, 'spec', true);
   if (!spec.serviceAccountName) {
     spec.volumes?.forEach((volume, index) =>
@@ -273,6 +299,7 @@ export function validateTemplate(errors: FieldErrors, template: PodTemplateSpec,
   validateLabels(errors, template.metadata?.labels, `${field}.labels`);
   validateAnnotations(errors, template.metadata?.annotations, `${field}.annotations`);
   if (template.spec === undefined) return;
+  validatePodAnnotations(errors, template.metadata?.annotations, template.spec, `${field}.annotations`);
   validatePodSpec(errors, template.spec, `${field}.spec`);
   if (template.spec.ephemeralContainers !== undefined)
     errors.push(forbidden(`${field}.spec.ephemeralContainers`, 'ephemeral containers not allowed in pod template'));

@@ -97,14 +97,14 @@ describe('pod update', () => {
     const [error] = podKind.validateUpdate?.({ ...old, spec: { ...old.spec, restartPolicy: 'Never' } }, old) ?? [];
     expect(error?.detail.split('\n').slice(1)).toEqual([
       '@@ -133,7 +133,7 @@',
-      '     }',
-      '   ],',
-      '   "EphemeralContainers": null,',
-      '-  "RestartPolicy": "Always",',
-      '+  "RestartPolicy": "Never",',
-      '   "TerminationGracePeriodSeconds": 30,',
-      '   "ActiveDeadlineSeconds": null,',
-      '   "DNSPolicy": "ClusterFirst",',
+      '   }',
+      '  ],',
+      '  "EphemeralContainers": null,',
+      '- "RestartPolicy": "Always",',
+      '+ "RestartPolicy": "Never",',
+      '  "TerminationGracePeriodSeconds": 30,',
+      '  "ActiveDeadlineSeconds": null,',
+      '  "DNSPolicy": "ClusterFirst",',
       '',
     ]);
   });

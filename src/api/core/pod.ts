@@ -12,7 +12,8 @@ import { podQosClass } from './pod-qos.ts';
 import { podColumns, podRow } from './pod-row.ts';
 import { podStatusProblems } from './pod-status-validation.ts';
 import { validateTolerations } from './placement-validation.ts';
-import { validatePod } from './pod-validation.ts';
+import { validatePod, validatePodAnnotations } from './pod-validation.ts';
+import { matchesMap } from '../meta/labels.ts';
 
 const mutableFields =
   'pod updates may not change fields other than `spec.containers[*].image`,`spec.initContainers[*].image`,' +
@@ -29,19 +30,20 @@ function withImages(containers: readonly Container[] | undefined, old: readonly 
 
 /** The new spec with all mutable fields reset to their old values. Any remaining difference is forbidden. */
 function withoutAllowedChanges(spec: PodSpec, old: PodSpec, gated: boolean): PodSpec {
-  const { activeDeadlineSeconds: _a, tolerations: _b, initContainers, ...rest } = spec;
+  const { activeDeadlineSeconds: _a, tolerations: _b, schedulingGates: _gates, initContainers, ...rest } = spec;
   const inits = withImages(initContainers, old.initContainers);
   let munged: PodSpec = {
     ...rest,
     containers: withImages(spec.containers, old.containers) ?? [],
-    ...definedFields({ initContainers: inits, activeDeadlineSeconds: old.activeDeadlineSeconds, tolerations: old.tolerations }),
+    ...definedFields({
+      initContainers: inits,
+      activeDeadlineSeconds: old.activeDeadlineSeconds,
+      tolerations: old.tolerations,
+      schedulingGates: old.schedulingGates,
+    }),
   };
   if ((old.terminationGracePeriodSeconds ?? 0) < 0 && spec.terminationGracePeriodSeconds === 1)
     munged = { ...munged, terminationGracePeriodSeconds: old.terminationGracePeriodSeconds as number };
-  const gates = spec.schedulingGates ?? [];
-  const oldGates = old.schedulingGates ?? [];
-  if (gates.length < oldGates.length && gates.every((gate) => oldGates.some((each) => each.name === gate.name)))
-    munged = { ...munged, schedulingGates: oldGates };
   if (gated) {
     const { nodeSelector: _c, affinity: _d, ...others } = munged;
     munged = {
@@ -64,7 +66,11 @@ function onlyAdded(next: readonly Toleration[] | undefined, old: readonly Tolera
 
 function validatePodUpdate(pod: Pod, old: Pod): readonly FieldError[] {
   const errors: FieldErrors = [];
-  if (pod.spec === old.spec) return errors;
+  if (pod.spec === old.spec) {
+    if (pod.metadata.annotations !== old.metadata.annotations)
+      validatePodAnnotations(errors, pod.metadata.annotations, pod.spec, 'metadata.annotations');
+    return errors;
+  }
   validatePod(errors, pod);
   if ((pod.spec.containers ?? []).length !== old.spec.containers.length) {
     errors.push(forbidden('spec.containers', 'pod updates may not add or remove containers'));
@@ -79,7 +85,7 @@ function validatePodUpdate(pod: Pod, old: Pod): readonly FieldError[] {
   if (deadline === undefined && oldDeadline !== undefined)
     errors.push(invalid('spec.activeDeadlineSeconds', null, 'must not update from a positive integer to nil value'));
   if (deadline !== undefined && oldDeadline !== undefined && deadline > oldDeadline)
-    errors.push(invalid('spec.activeDeadlineSeconds', deadline, 'must be less than or equal to previous value'));
+    return [...errors, invalid('spec.activeDeadlineSeconds', deadline, 'must be less than or equal to previous value')];
   if (pod.spec.tolerations !== old.spec.tolerations && !onlyAdded(pod.spec.tolerations, old.spec.tolerations)) {
     errors.push(forbidden('spec.tolerations', 'existing toleration can not be modified except its tolerationSeconds'));
     validateTolerations(errors, pod.spec.tolerations, 'spec.tolerations');
@@ -89,7 +95,10 @@ function validatePodUpdate(pod: Pod, old: Pod): readonly FieldError[] {
     if (!oldGates.some((gate) => gate.name === name))
       errors.push(forbidden(`spec.schedulingGates[${index}].name`, `only deletion is allowed, but found new scheduling gate '${name}'`));
   }
-  if (errors.length > 0) return errors;
+  if (oldGates.length > 0 && !matchesMap(old.spec.nodeSelector, pod.spec.nodeSelector))
+    errors.push(
+      invalid('spec.nodeSelector', pod.spec.nodeSelector, 'only additions to spec.nodeSelector are allowed (no mutations or deletions)'),
+    );
   const munged = withoutAllowedChanges(pod.spec, old.spec, oldGates.length > 0);
   if (!sameJson(munged, old.spec)) errors.push(forbidden('spec', `${mutableFields}\n${goDiff('PodSpec', old.spec, munged)}`));
   return errors;

@@ -4,7 +4,7 @@ import type { ReplicationController } from '../generated/core-v1.ts';
 import { columns, declareKind, fill } from '../kind.ts';
 import { matchesMap } from '../meta/labels.ts';
 import { age, containerCells, formatLabels } from '../printing/cells.ts';
-import { checkNonNegative, invalid, notSupported, required, type FieldErrors } from '../validation/field-error.ts';
+import { checkNonNegative, forbidden, invalid, notSupported, required, type FieldErrors } from '../validation/field-error.ts';
 import { defaultTemplate } from './pod-defaults.ts';
 import { validateTemplate } from './pod-validation.ts';
 import { statusCounts } from '../validation/status.ts';
@@ -23,6 +23,8 @@ function validateController({ spec }: ReplicationController): readonly FieldErro
     validateTemplate(errors, spec.template, 'spec.template');
     if (spec.template.spec?.restartPolicy !== 'Always')
       errors.push(notSupported('spec.template.spec.restartPolicy', spec.template.spec?.restartPolicy, ['Always']));
+    if (spec.template.spec?.activeDeadlineSeconds !== undefined)
+      errors.push(forbidden('spec.template.spec.activeDeadlineSeconds', 'activeDeadlineSeconds in ReplicationController is not Supported'));
   }
   return errors;
 }

@@ -9,7 +9,7 @@ import { validateLabels } from '../validation/metadata.ts';
 import { checkPortNumberOrName } from './port-validation.ts';
 
 export const usesNodePorts = (spec: ServiceSpec): boolean => spec.type === 'NodePort' || spec.type === 'LoadBalancer';
-const isReachable = (spec: ServiceSpec): boolean =>
+export const isReachable = (spec: ServiceSpec): boolean =>
   usesNodePorts(spec) || (spec.type === 'ClusterIP' && (spec.externalIPs ?? []).length > 0);
 export const needsHealthPort = (spec: ServiceSpec): boolean => spec.type === 'LoadBalancer' && spec.externalTrafficPolicy === 'Local';
 
@@ -25,7 +25,7 @@ function hasPlainAddress({
     type === 'ExternalName' ||
     (clusterIPs.join() === clusterIP &&
       (clusterIP === '' || clusterIP === 'None' || parseIp(clusterIP)?.family === 4) &&
-      /^(IPv4)?$/.test(ipFamilies.join()) &&
+      (ipFamilies.length === 0 || ipFamilies.join() === 'IPv4') &&
       policy === 'SingleStack')
   );
 }
@@ -47,6 +47,11 @@ function checkAddresses(errors: FieldErrors, spec: ServiceSpec): void {
     if (ip !== 'None' || index > 0) checkIp(errors, ip, `${at}[${index}]`);
   });
   if (ips.length > 2) errors.push(invalid(at, ips, 'may only hold up to 2 values'));
+  ips.forEach((ip, index) => {
+    const [family, wanted] = [parseIp(ip)?.family, ipFamilies[index]];
+    if (family !== undefined && /^IPv[46]$/.test(wanted ?? '') && wanted !== `IPv${family}`)
+      errors.push(invalid(`${at}[${index}]`, ip, `expected an ${wanted} value as indicated by \`ipFamilies[${index}]\``));
+  });
   if (errors.length > 0) return;
   const refuse = (field: string, value: unknown, detail: string): void => void errors.push(invalid(`spec.${field}`, value, detail));
   // A headless Service without a selector may use any family.
@@ -133,12 +138,26 @@ function checkAffinityTimeout(errors: FieldErrors, timeout: number | undefined):
     errors.push(invalid('spec.sessionAffinityConfig.clientIP.timeoutSeconds', timeout, 'must be greater than 0 and less than 86400'));
 }
 
-export function validateService({ spec }: Service): readonly FieldError[] {
+/** Validates the annotations that are older forms of another annotation or of a field. */
+function checkOldAnnotations(errors: FieldErrors, annotations: Readonly<Record<string, string>>, spec: ServiceSpec): void {
+  const [mode, hints] = ['service.kubernetes.io/topology-mode', 'service.kubernetes.io/topology-aware-hints'];
+  if (mode in annotations && hints in annotations && annotations[mode] !== annotations[hints])
+    errors.push(invalid(`metadata.annotations[${mode}]`, annotations[mode], `must match annotations[${hints}] when both are specified`));
+  const key = 'service.beta.kubernetes.io/load-balancer-source-ranges';
+  const ranges = annotations[key]?.trim();
+  if (ranges === undefined || spec.loadBalancerSourceRanges !== undefined) return;
+  if (spec.type !== 'LoadBalancer')
+    errors.push(forbidden(`metadata.annotations[${key}]`, "may only be used when `type` is 'LoadBalancer'"));
+  if (ranges !== '') for (const range of ranges.split(',')) checkCidr(errors, range.trim(), `metadata.annotations[${key}]`);
+}
+
+export function validateService({ metadata, spec }: Service): readonly FieldError[] {
   const errors: FieldErrors = [];
   const { type, ports = [], sessionAffinity, externalTrafficPolicy: policy, healthCheckNodePort: health } = spec;
   const headless = spec.clusterIP === 'None';
   if (!hasPlainAddress(spec)) checkAddresses(errors, spec);
   if (errors.length > 0) return errors;
+  if (metadata.annotations !== undefined) checkOldAnnotations(errors, metadata.annotations, spec);
   if (ports.length === 0 && !headless && type !== 'ExternalName') errors.push(required('spec.ports'));
   if (headless && usesNodePorts(spec)) errors.push(invalid('spec.clusterIPs[0]', 'None', `may not be set to 'None' for ${type} services`));
   if (type === 'ExternalName') checkExternalName(errors, spec);
@@ -163,7 +182,7 @@ export function validateService({ spec }: Service): readonly FieldError[] {
       invalid('spec.healthCheckNodePort', health, "may only be set when `type` is 'LoadBalancer' and `externalTrafficPolicy` is 'Local'"),
     );
   checkOneOf(errors, spec.internalTrafficPolicy, 'spec.internalTrafficPolicy', ['Cluster', 'Local']);
-  checkOneOf(errors, spec.trafficDistribution, 'spec.trafficDistribution', ['PreferClose', 'PreferSameNode', 'PreferSameZone']);
+  checkOneOf(errors, spec.trafficDistribution, 'spec.trafficDistribution', ['PreferClose', 'PreferSameZone', 'PreferSameNode']);
   return errors;
 }
 

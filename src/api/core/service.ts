@@ -3,7 +3,7 @@ import type { Service, ServicePort, ServiceSpec } from '../generated/core-v1.ts'
 import { columns, declareKind, fill, mapField, mapSame } from '../kind.ts';
 import { definedFields } from '../meta/defined-fields.ts';
 import { age, formatLabels, none } from '../printing/cells.ts';
-import { needsHealthPort, usesNodePorts, validateService, validateServiceUpdate } from './service-validation.ts';
+import { isReachable, needsHealthPort, usesNodePorts, validateService, validateServiceUpdate } from './service-validation.ts';
 import { validateServiceStatus } from '../networking/load-balancer-status.ts';
 
 function defaultService(service: Service): Service {
@@ -23,7 +23,7 @@ function defaultService(service: Service): Service {
     }),
   );
   if (usesNodePorts(spec)) spec = fill(spec, { externalTrafficPolicy: 'Cluster' });
-  else if ((spec.externalIPs ?? []).length > 0) spec = fill(spec, { externalTrafficPolicy: 'Cluster' });
+  else if (spec.type === 'ClusterIP' && (spec.externalIPs ?? []).length > 0) spec = fill(spec, { externalTrafficPolicy: 'Cluster' });
   if (spec.type !== 'ExternalName') spec = fill(spec, { internalTrafficPolicy: 'Cluster' });
   if (spec.type === 'LoadBalancer') spec = fill(spec, { allocateLoadBalancerNodePorts: true });
   return spec === service.spec ? service : { ...service, spec };
@@ -46,8 +46,6 @@ function defaultStatus(service: Service): Service {
   };
 }
 
-const needsNodePort = (spec: Service['spec']): boolean =>
-  spec.type === 'NodePort' || (spec.type === 'LoadBalancer' && spec.allocateLoadBalancerNodePorts !== false);
 const nodePortSet = (spec: Service['spec']): string =>
   [...new Set((spec.ports ?? []).map((port) => port.nodePort ?? 0).filter((port) => port > 0))].sort((a, b) => a - b).join();
 
@@ -59,7 +57,7 @@ function dropTypeDependentFields(service: Service, old: Service): Service {
     const { [name]: _, ...rest } = spec;
     spec = rest as Service['spec'];
   };
-  if (needsNodePort(before) && !needsNodePort(spec) && nodePortSet(before) === nodePortSet(spec)) {
+  if (usesNodePorts(before) && !usesNodePorts(spec) && nodePortSet(before) === nodePortSet(spec)) {
     spec = { ...spec, ports: (spec.ports ?? []).map(({ nodePort: _, ...port }) => port) };
   }
   if (needsHealthPort(before) && needsHealthPort(spec)) spec = fill(spec, { healthCheckNodePort: before.healthCheckNodePort as number });
@@ -69,7 +67,7 @@ function dropTypeDependentFields(service: Service, old: Service): Service {
     if (before.allocateLoadBalancerNodePorts === spec.allocateLoadBalancerNodePorts) without('allocateLoadBalancerNodePorts');
     if (before.loadBalancerClass === spec.loadBalancerClass) without('loadBalancerClass');
   }
-  if (usesNodePorts(before) && !usesNodePorts(spec) && before.externalTrafficPolicy === spec.externalTrafficPolicy)
+  if (isReachable(before) && !isReachable(spec) && before.externalTrafficPolicy === spec.externalTrafficPolicy)
     without('externalTrafficPolicy');
   if (before.type === 'LoadBalancer' && spec.type !== 'LoadBalancer')
     return { ...service, spec, status: { ...service.status, loadBalancer: {} } };
@@ -109,7 +107,11 @@ function alignClusterIps(service: Service, old: Service): Service {
 /** An update that omits the IP families or their policy keeps the old ones (service storage, initIPFamilies). */
 function keepFamilies(service: Service, { spec: { ipFamilies, ipFamilyPolicy } }: Service): Service {
   if (service.spec.type === 'ExternalName' || ipFamilies === undefined || ipFamilyPolicy === undefined) return service;
-  return { ...service, spec: fill(service.spec, { ipFamilies, ipFamilyPolicy }) };
+  const spec = fill(service.spec, { ipFamilies, ipFamilyPolicy });
+  // A change to SingleStack releases the second family.
+  const isReleased =
+    spec.ipFamilyPolicy === 'SingleStack' && ipFamilyPolicy !== 'SingleStack' && spec.ipFamilies?.join() === ipFamilies.join();
+  return { ...service, spec: isReleased ? { ...spec, ipFamilies: ipFamilies.slice(0, 1) } : spec };
 }
 
 function externalIp({ spec, status }: Service): string {

@@ -68,7 +68,7 @@ export function checkSources(errors: FieldErrors, sources: readonly string[], ho
     else if (first === 'csi') {
       checkDriver(errors, String(source['driver'] ?? ''), `${at}.driver`);
       const secret = source['nodePublishSecretRef'] as { readonly name?: string } | undefined;
-      if (secret !== undefined && !secret.name) errors.push(required(`${at}.nodePublishSecretRef.name`));
+      if (secret !== undefined && !secret.name && !('volumeHandle' in source)) errors.push(required(`${at}.nodePublishSecretRef.name`));
     }
   }
   for (const name of others) errors.push(forbidden(`${field}.${name}`, 'may not specify more than 1 volume type'));
@@ -89,7 +89,7 @@ function checkHostPath(errors: FieldErrors, { path, type }: HostPathVolumeSource
   ]);
 }
 
-function checkDriver(errors: FieldErrors, driver: string, field: string): void {
+export function checkDriver(errors: FieldErrors, driver: string, field: string): void {
   if (driver.length > 63) errors.push(tooLong(field, 63));
   for (const problem of isDns1123Subdomain(driver.toLowerCase())) errors.push(invalid(field, driver, problem));
 }
@@ -113,7 +113,8 @@ function validateVolumeSource(errors: FieldErrors, volume: Volume, field: string
     errors.push(forbidden(`${field}.emptyDir.sizeLimit`, 'SizeLimit field must be a valid resource quantity'));
   if (downwardAPI !== undefined) checkDownward(errors, downwardAPI, `${field}.downwardAPI`);
   if (projected !== undefined) checkProjected(errors, projected, `${field}.projected`);
-  if (ephemeral !== undefined) checkClaimTemplate(errors, ephemeral.volumeClaimTemplate, `${field}.ephemeral.volumeClaimTemplate`);
+  if (ephemeral !== undefined && names[0] === 'ephemeral')
+    checkClaimTemplate(errors, ephemeral.volumeClaimTemplate, `${field}.ephemeral.volumeClaimTemplate`);
 }
 
 function checkDownward(errors: FieldErrors, { defaultMode, items }: NonNullable<Volume['downwardAPI']>, field: string): void {

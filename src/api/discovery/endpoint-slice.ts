@@ -1,9 +1,9 @@
 // EndpointSlice: addresses behind a Service, a hundred at a time.
 import type { EndpointSlice } from '../generated/discovery-v1.ts';
 import { columns, declareKind, fill, mapField, mapSame } from '../kind.ts';
-import { isDns1123Label, isDns1123Subdomain, isQualifiedName } from '../meta/names.ts';
+import { isDns1123Label, isDns1123Subdomain, isQualifiedName, isValidLabelValue } from '../meta/names.ts';
 import { checkIp, checkReachableIp } from '../networking/address-validation.ts';
-import { parseIp } from '../networking/ip.ts';
+import { formatIp, parseIp } from '../networking/ip.ts';
 import { age, truncatedList, unset } from '../printing/cells.ts';
 import { checkOneOf, checkText, duplicate, invalid, required, tooMany, type FieldErrors } from '../validation/field-error.ts';
 import { immutableField } from '../validation/metadata.ts';
@@ -17,6 +17,7 @@ function checkAddress(errors: FieldErrors, address: string, type: string, field:
   else {
     // Reported on the whole list, as the real server does.
     if (type !== `IPv${ip.family}`) errors.push(invalid(field, address, `must be an ${type} address`));
+    if (ip.family === 6 && formatIp(ip) !== address) errors.push(invalid(at, address, `must be in canonical form ("${formatIp(ip)}")`));
     checkReachableIp(errors, address, at);
   }
 }
@@ -29,6 +30,18 @@ function checkDomain(errors: FieldErrors, address: string, field: string): void 
   else if (!name.includes('.')) errors.push(invalid(field, name, 'should be a domain with at least two segments separated by dots'));
 }
 
+function checkHints(
+  errors: FieldErrors,
+  hints: readonly { readonly name: string }[] | undefined,
+  field: string,
+  check: (name: string) => readonly string[],
+): void {
+  hints?.forEach(({ name }, index) => {
+    if (hints.findIndex((each) => each.name === name) < index) errors.push(duplicate(`${field}[${index}].name`, name));
+    checkText(errors, name, `${field}[${index}].name`, check);
+  });
+}
+
 function validateSlice({ addressType, ...slice }: EndpointSlice): FieldErrors {
   const errors: FieldErrors = [];
   const endpoints = slice.endpoints ?? [];
@@ -38,13 +51,16 @@ function validateSlice({ addressType, ...slice }: EndpointSlice): FieldErrors {
   const limit = (list: readonly unknown[], most: number, field: string): boolean =>
     list.length <= most || errors.push(tooMany(field, list.length, most)) < 0;
   if (limit(endpoints, 1000, 'endpoints')) {
-    endpoints.forEach(({ addresses = [], nodeName, hostname }, index) => {
+    endpoints.forEach(({ addresses = [], nodeName, hostname, hints }, index) => {
       const at = `endpoints[${index}]`;
       if (addresses.length === 0) errors.push(required(`${at}.addresses`, 'must contain at least 1 address'));
       limit(addresses, 100, `${at}.addresses`);
       addresses.forEach((address, which) => checkAddress(errors, address, addressType, `${at}.addresses`, which));
       if (nodeName !== undefined) checkText(errors, nodeName, `${at}.nodeName`, isDns1123Subdomain);
       if (hostname !== undefined) checkText(errors, hostname, `${at}.hostname`, isDns1123Label);
+      if (hints === undefined) return;
+      checkHints(errors, hints.forZones, `${at}.hints.forZones`, isValidLabelValue);
+      checkHints(errors, hints.forNodes, `${at}.hints.forNodes`, isDns1123Subdomain);
     });
   }
   if (limit(ports, 20_000, 'ports')) {
@@ -71,6 +87,7 @@ export const endpointSliceKind = declareKind<EndpointSlice>({
     const none = (list: readonly unknown[] | null | undefined): boolean => list !== null && (list ?? []).length === 0;
     let filled = none(slice.endpoints) ? { ...slice, endpoints: null } : slice;
     if (none(slice.ports)) filled = { ...filled, ports: null };
+    filled = mapField(filled, 'endpoints', (endpoints) => mapSame(endpoints, (endpoint) => fill(endpoint, { conditions: {} })));
     return mapField(filled, 'ports', (ports) => mapSame(ports, (port) => fill(port, { name: '', protocol: 'TCP' })));
   },
   validate: validateSlice,

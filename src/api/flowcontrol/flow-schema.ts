@@ -4,12 +4,12 @@ import type { Subject, ResourcePolicyRule, FlowSchema } from '../generated/flowc
 import { columns, declareKind, fill, mapField } from '../kind.ts';
 import type { Unvalidated } from '../meta/object.ts';
 import { age, none } from '../printing/cells.ts';
-import { checkOneOf, forbidden, invalid, notSupported, required, type FieldErrors } from '../validation/field-error.ts';
+import { checkOneOf, checkText, forbidden, invalid, notSupported, required, type FieldErrors } from '../validation/field-error.ts';
 import { conditionTypes } from '../validation/status.ts';
+import { isDns1123Subdomain } from '../meta/names.ts';
 
 const maxPrecedence = 10_000;
-const verbs = ['*', 'create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'proxy', 'update', 'watch'];
-const pathVerbs = ['*', 'delete', 'get', 'head', 'options', 'patch', 'post', 'put'];
+const verbs = ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'proxy', 'update', 'watch'];
 
 /** As pkg/apis/flowcontrol/validation. */
 function validate({ metadata, spec = {} }: Unvalidated<FlowSchema>): readonly FieldError[] {
@@ -23,6 +23,7 @@ function validate({ metadata, spec = {} }: Unvalidated<FlowSchema>): readonly Fi
     checkOneOf(errors, spec.distinguisherMethod.type ?? '', 'spec.distinguisherMethod.type', ['ByNamespace', 'ByUser']);
   if (!spec.priorityLevelConfiguration?.name)
     errors.push(required('spec.priorityLevelConfiguration.name', 'must reference a priority level'));
+  else checkText(errors, spec.priorityLevelConfiguration.name, 'spec.priorityLevelConfiguration.name', isDns1123Subdomain);
   spec.rules?.forEach((rule, index) => {
     const at = `spec.rules[${index}]`;
     if ((rule.subjects ?? []).length === 0) errors.push(required(`${at}.subjects`, 'subjects must contain at least one value'));
@@ -32,7 +33,7 @@ function validate({ metadata, spec = {} }: Unvalidated<FlowSchema>): readonly Fi
     rule.resourceRules?.forEach((each, position) => validateResourceRule(errors, each, `${at}.resourceRules[${position}]`));
     rule.nonResourceRules?.forEach((each, position) => {
       const here = `${at}.nonResourceRules[${position}]`;
-      checkList(errors, each.verbs, `${here}.verbs`, 'verbs must contain at least one value', 'verbs', pathVerbs);
+      checkList(errors, each.verbs, `${here}.verbs`, 'verbs must contain at least one value', 'verbs', verbs);
       checkList(
         errors,
         each.nonResourceURLs,
@@ -40,6 +41,10 @@ function validate({ metadata, spec = {} }: Unvalidated<FlowSchema>): readonly Fi
         'nonResourceURLs must contain at least one value',
         'non-resource URLs',
       );
+      each.nonResourceURLs?.forEach((url, which) => {
+        if (url !== '*' && !url.startsWith('/'))
+          errors.push(invalid(`${here}.nonResourceURLs[${which}]`, url, url === '' ? 'must not be empty' : 'must start with slash'));
+      });
     });
   });
   return errors;
@@ -89,7 +94,7 @@ function checkList(
   if ((values ?? []).length === 0) errors.push(required(at, whenEmpty));
   else if (values?.includes('*') === true && values.length > 1)
     errors.push(invalid(at, values, `if '*' is present, must not specify other ${what}`));
-  else if (supported !== undefined && values?.some((value) => !supported.includes(value)) === true)
+  else if (supported !== undefined && values?.some((value) => value !== '*' && !supported.includes(value)) === true)
     errors.push(notSupported(at, values, supported));
 }
 

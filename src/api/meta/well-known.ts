@@ -14,3 +14,5 @@ export const serviceAccountNameAnnotation = 'kubernetes.io/service-account.name'
 
 export const notReadyTaint = 'node.kubernetes.io/not-ready';
 export const unreachableTaint = 'node.kubernetes.io/unreachable';
+/** The container's name follows. */
+export const appArmorPrefix = 'container.apparmor.security.beta.kubernetes.io/';

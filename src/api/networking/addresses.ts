@@ -3,19 +3,22 @@ import type { FieldError } from '../contract.ts';
 import type { IPAddress, ServiceCIDR } from '../generated/networking-v1.ts';
 import { columns, declareKind } from '../kind.ts';
 import { age } from '../printing/cells.ts';
-import { invalid, required, type FieldErrors } from '../validation/field-error.ts';
-import { immutableField } from '../validation/metadata.ts';
+import { checkText, invalid, required, type FieldErrors } from '../validation/field-error.ts';
+import { checkSegment, immutableField } from '../validation/metadata.ts';
 import { formatIp, parseIp } from './ip.ts';
+import { isDns1123Subdomain } from '../meta/names.ts';
+import { sameJson } from '../meta/equality.ts';
+import { invalidGoStruct } from '../core/go-dump.ts';
+import { checkCidr } from './address-validation.ts';
 
 function validateCidr({ spec }: ServiceCIDR): readonly FieldError[] {
   const errors: FieldErrors = [];
   const cidrs = spec?.cidrs ?? [];
   if (cidrs.length === 0) errors.push(required('spec.cidrs', 'at least one CIDR required'));
   if (cidrs.length > 2) errors.push(invalid('spec', spec, 'may only hold up to 2 values'));
-  cidrs.forEach((cidr, index) => {
-    if (!/^[0-9a-fA-F.:]+\/\d{1,3}$/.test(cidr))
-      errors.push(invalid(`spec.cidrs[${index}]`, cidr, 'must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)'));
-  });
+  cidrs.forEach((cidr, index) => checkCidr(errors, cidr, `spec.cidrs[${index}]`));
+  if (errors.length === 0 && cidrs.length === 2 && cidrs[0]?.includes(':') === cidrs[1]?.includes(':'))
+    errors.push(invalid('spec.cidrs', cidrs, 'may specify no more than one IP for each IP family, i.e 192.168.0.0/24 and 2001:db8::/64'));
   return errors;
 }
 
@@ -37,6 +40,15 @@ export const serviceCidrKind = declareKind<ServiceCIDR>({
   row: (cidr, nowMs) => [cidr.metadata.name, (cidr.spec?.cidrs ?? []).join(','), age(cidr, nowMs)],
 });
 
+function validateParent(errors: FieldErrors, { spec }: IPAddress): void {
+  if (spec?.parentRef === undefined) return void errors.push(required('spec.parentRef'));
+  const { group, resource, name, namespace } = spec.parentRef;
+  if (group) checkText(errors, group, 'spec.parentRef.group', isDns1123Subdomain);
+  checkSegment(errors, resource, 'spec.parentRef.resource');
+  checkSegment(errors, name, 'spec.parentRef.name');
+  if (namespace) checkSegment(errors, namespace, 'spec.parentRef.namespace');
+}
+
 export const ipAddressKind = declareKind<IPAddress>({
   group: 'networking.k8s.io',
   kind: 'IPAddress',
@@ -54,9 +66,11 @@ export const ipAddressKind = declareKind<IPAddress>({
       errors.push(invalid('metadata.name', address.metadata.name, 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)'));
     else if (formatIp(ip) !== address.metadata.name)
       errors.push(invalid('metadata.name', address.metadata.name, `must be in canonical form ("${formatIp(ip)}")`));
-    if (address.spec?.parentRef === undefined) errors.push(required('spec.parentRef'));
+    validateParent(errors, address);
     return errors;
   },
+  validateUpdate: ({ spec }, old) =>
+    sameJson(spec, old.spec) ? [] : [invalidGoStruct('spec.parentRef', 'ParentReference', spec?.parentRef, 'field is immutable')],
   columns: columns('Name ParentRef'),
   row: (address) => {
     const ref = address.spec?.parentRef;

@@ -3,8 +3,8 @@ import type { HTTPIngressPath, Ingress, IngressBackend, IngressClass } from '../
 import { columns, declareKind, fill, mapField } from '../kind.ts';
 import { isDns1123Label, isDns1123Subdomain, isPortName, isPortNumber } from '../meta/names.ts';
 import { age, none, truncatedList } from '../printing/cells.ts';
-import { checkOneOf, checkText, forbidden, invalid, required, tooLong, type FieldErrors } from '../validation/field-error.ts';
-import { checkSegment, immutableField } from '../validation/metadata.ts';
+import { checkOneOf, checkText, forbidden, invalid, required, type FieldErrors } from '../validation/field-error.ts';
+import { checkControllerName, checkSegment, immutableField } from '../validation/metadata.ts';
 import { parseIp } from './ip.ts';
 import { validateIngressStatus } from './load-balancer-status.ts';
 
@@ -81,24 +81,11 @@ function validateIngress({ spec }: Ingress): FieldErrors {
   return errors;
 }
 
-/** `example.com/ingress-controller` */
-function checkController(errors: FieldErrors, controller: string, field: string): void {
-  const [host = '', ...path] = controller.split('/');
-  const rest = path.join('/');
-  if (controller.length > 250) errors.push(tooLong(field, 250));
-  if (host === '' || rest === '') errors.push(invalid(field, controller, 'must be a domain-prefixed path (such as "acme.io/foo")'));
-  else {
-    checkText(errors, host, field, isDns1123Subdomain);
-    if (!/^[A-Za-z0-9/\-._~%!$&'()*+,;=:]+$/.test(rest))
-      errors.push(invalid(field, rest, "Invalid path (regex used for validation is '[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+')"));
-  }
-}
-
 function validateClass({ spec = {} }: IngressClass): FieldErrors {
   const errors: FieldErrors = [];
   const { controller, parameters } = spec;
   if (!controller) errors.push(required('spec.controller'));
-  else checkController(errors, controller, 'spec.controller');
+  else checkControllerName(errors, controller, 'spec.controller', 250);
   if (parameters === undefined) return errors;
   const { scope, namespace } = parameters;
   const at = 'spec.parameters';

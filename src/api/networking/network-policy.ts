@@ -61,7 +61,7 @@ function validatePort(errors: FieldErrors, { protocol, port, endPort }: NetworkP
       invalid(`${field}.endPort`, endPort, `may not be specified when \`port\` is ${port === undefined ? 'not specified' : 'non-numeric'}`),
     );
   else {
-    if (endPort < port) errors.push(invalid(`${field}.endPort`, endPort, 'must be greater than or equal to `port`'));
+    if (endPort < port) errors.push(invalid(`${field}.endPort`, port, 'must be greater than or equal to `port`'));
     checkPortNumberOrName(errors, endPort, `${field}.endPort`);
   }
 }

@@ -4,7 +4,18 @@ import { columns, declareKind } from '../kind.ts';
 import { isDns1123Label } from '../meta/names.ts';
 import { age } from '../printing/cells.ts';
 import { checkText, type FieldErrors } from '../validation/field-error.ts';
-import { immutableField } from '../validation/metadata.ts';
+import { immutableField, validateLabels } from '../validation/metadata.ts';
+import { validateResources } from '../core/container-validation.ts';
+import { validateTolerations } from '../core/placement-validation.ts';
+
+/** Validates what admission adds to the class's pods. The paths are those of the real server. */
+function validatePodParts({ overhead, scheduling }: RuntimeClass): FieldErrors {
+  const errors: FieldErrors = [];
+  validateResources(errors, { limits: overhead?.podFixed ?? {} }, 'overhead', { containers: [] });
+  validateLabels(errors, scheduling?.nodeSelector, 'scheduling.nodeSelector');
+  validateTolerations(errors, scheduling?.tolerations, 'scheduling.tolerations.tolerations');
+  return errors;
+}
 
 export const runtimeClassKind = declareKind<RuntimeClass>({
   group: 'node.k8s.io',
@@ -14,12 +25,12 @@ export const runtimeClassKind = declareKind<RuntimeClass>({
   storagePrefix: 'runtimeclasses',
   definition: 'io.k8s.api.node.v1.RuntimeClass',
   validate: (runtime) => {
-    const errors: FieldErrors = [];
+    const errors = validatePodParts(runtime);
     checkText(errors, runtime.handler ?? '', 'handler', isDns1123Label);
     return errors;
   },
   validateUpdate: (next, old) => {
-    const errors: FieldErrors = [];
+    const errors = validatePodParts(next);
     immutableField(errors, next.handler, old.handler, 'handler');
     return errors;
   },

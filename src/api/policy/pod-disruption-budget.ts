@@ -40,6 +40,7 @@ export const podDisruptionBudgetKind = declareKind<PodDisruptionBudget>({
   resource: 'poddisruptionbudgets',
   shortNames: ['pdb'],
   subresources: ['status'],
+  nameRule: 'path-segment',
   storagePrefix: 'poddisruptionbudgets',
   definition: 'io.k8s.api.policy.v1.PodDisruptionBudget',
   generation: true,

@@ -140,17 +140,7 @@ export const roleBindingKind = declareKind<RoleBinding>({
   resource: 'rolebindings',
   storagePrefix: 'rolebindings',
   definition: 'io.k8s.api.rbac.v1.RoleBinding',
-  defaults: (binding) => {
-    // A service account of the binding's own namespace may be named without it.
-    const next = defaultBinding(binding);
-    return mapField(next, 'subjects', (subjects) =>
-      mapSame(subjects, (subject) =>
-        subject.kind === 'ServiceAccount' && binding.metadata.namespace !== undefined
-          ? fill(subject, { namespace: binding.metadata.namespace })
-          : subject,
-      ),
-    );
-  },
+  defaults: defaultBinding,
   validate: (binding) => validateBinding(binding, ['Role', 'ClusterRole'], true),
   validateUpdate: (next, old) => validateBindingUpdate(next, old, ['Role', 'ClusterRole'], true),
   columns: bindingColumns,

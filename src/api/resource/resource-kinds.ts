@@ -1,5 +1,6 @@
 // resource.k8s.io: devices and claims to them (dynamic resource allocation).
 import type {
+  DeviceClass,
   DeviceRequest,
   ExactDeviceRequest,
   ResourceClaim,
@@ -8,9 +9,8 @@ import type {
   ResourceSlice,
 } from '../generated/resource-v1.ts';
 import { columns, declareKind, fill, mapField, mapSame } from '../kind.ts';
-import type { ApiObject } from '../meta/object.ts';
 import { age } from '../printing/cells.ts';
-import { validateClaimSpec, validateClaimStatus, validateSameSpec, validateSlice } from './validation.ts';
+import { validateClaimSpec, validateClaimStatus, validateDeviceClass, validateSameSpec, validateSlice } from './validation.ts';
 
 const group = 'resource.k8s.io';
 
@@ -39,7 +39,7 @@ function claimState(claim: ResourceClaim): string {
 }
 
 export const resourceKinds = [
-  declareKind<ApiObject>({
+  declareKind<DeviceClass>({
     group,
     kind: 'DeviceClass',
     resource: 'deviceclasses',
@@ -47,6 +47,7 @@ export const resourceKinds = [
     storagePrefix: 'deviceclasses',
     definition: 'io.k8s.api.resource.v1.DeviceClass',
     generation: true,
+    validate: validateDeviceClass,
     columns: columns('Name Age'),
     row: (object, nowMs) => [object.metadata.name, age(object, nowMs)],
   }),
@@ -70,7 +71,7 @@ export const resourceKinds = [
     resource: 'resourceclaimtemplates',
     storagePrefix: 'resourceclaimtemplates',
     definition: 'io.k8s.api.resource.v1.ResourceClaimTemplate',
-    defaults: (template) => mapField(template, 'spec', (spec) => mapField(spec, 'spec', defaultSpec)),
+    defaults: (template) => mapField(template, 'spec', (spec) => mapField(fill(spec, { metadata: {} }), 'spec', defaultSpec)),
     validate: ({ spec }) => validateClaimSpec(spec.spec, 'spec.spec'),
     validateUpdate: validateSameSpec,
     columns: columns('Name Age'),

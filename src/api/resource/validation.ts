@@ -3,6 +3,8 @@ import { validateNodeSelector } from '../core/placement-validation.ts';
 import type { PodResourceClaim } from '../generated/core-v1.ts';
 import type {
   Device,
+  DeviceClass,
+  DeviceClassConfiguration,
   DeviceRequest,
   ExactDeviceRequest,
   ResourceClaim,
@@ -14,6 +16,7 @@ import { checkNonNegative, checkOneOf, checkText, duplicate, forbidden, invalid,
 import type { FieldErrors } from '../validation/field-error.ts';
 import { immutableField } from '../validation/metadata.ts';
 import { alternativesOf, maxAlternatives, maxConsumers, maxDevicesPerClaim } from './claims.ts';
+import { invalidGoStruct } from '../core/go-dump.ts';
 
 const maxDevicesPerSlice = 128;
 
@@ -42,9 +45,17 @@ function checkRequiredName(errors: FieldErrors, name: string | undefined, field:
 export function validatePodClaims(errors: FieldErrors, claims: readonly PodResourceClaim[], field: string): void {
   checkNamed(errors, claims, field, Infinity, (claim, at) => {
     const given = (['resourceClaimName', 'resourceClaimTemplateName'] as const).filter((key) => claim[key] !== undefined);
-    if (given.length === 0) errors.push(invalid(at, claim, 'must specify one of: `resourceClaimName`, `resourceClaimTemplateName`'));
+    if (given.length === 0)
+      errors.push(invalidGoStruct(at, 'PodResourceClaim', claim, 'must specify one of: `resourceClaimName`, `resourceClaimTemplateName`'));
     if (given.length > 1)
-      errors.push(invalid(at, claim, 'at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified'));
+      errors.push(
+        invalidGoStruct(
+          at,
+          'PodResourceClaim',
+          claim,
+          'at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified',
+        ),
+      );
     for (const key of given) checkText(errors, claim[key], `${at}.${key}`, isDns1123Subdomain);
   });
 }
@@ -89,9 +100,20 @@ export function validateClaimSpec(spec: ResourceClaimSpec | undefined, field: st
   config.forEach((entry, index) => {
     const at = `${field}.devices.config[${index}]`;
     checkReferences(entry.requests, at);
-    if (entry.opaque === undefined) errors.push(required(`${at}.opaque`));
-    else checkRequiredName(errors, entry.opaque.driver?.toLowerCase(), `${at}.opaque.driver`);
+    checkOpaque(errors, entry, at);
   });
+  return errors;
+}
+
+function checkOpaque(errors: FieldErrors, { opaque }: DeviceClassConfiguration, field: string): void {
+  if (opaque === undefined) return void errors.push(required(`${field}.opaque`));
+  checkRequiredName(errors, opaque.driver?.toLowerCase(), `${field}.opaque.driver`);
+  if (opaque.parameters === undefined) errors.push(required(`${field}.opaque.parameters`));
+}
+
+export function validateDeviceClass({ spec }: DeviceClass): FieldErrors {
+  const errors: FieldErrors = [];
+  spec.config?.forEach((entry, index) => checkOpaque(errors, entry, `spec.config[${index}]`));
   return errors;
 }
 

@@ -1,5 +1,4 @@
 // StorageClass and the other kinds of storage.k8s.io.
-import type { FieldError } from '../contract.ts';
 import type {
   CSIDriver,
   CSIDriverSpec,
@@ -13,25 +12,14 @@ import { sameJson } from '../meta/equality.ts';
 import { isDns1123Subdomain } from '../meta/names.ts';
 import { columns, declareKind, fill } from '../kind.ts';
 import { age, unset } from '../printing/cells.ts';
-import { forbidden, invalid, notSupported, required, tooLong, type FieldErrors } from '../validation/field-error.ts';
-import { immutableField } from '../validation/metadata.ts';
+import { forbidden, invalid, required, tooLong, type FieldErrors } from '../validation/field-error.ts';
+import { validateAttributesClass, validateCapacity, validateCsiNode, validateDriver, validateStorageClass } from './validation.ts';
 
 const group = 'storage.k8s.io';
 
 const isDefaultStorageClass = (storageClass: StorageClass): boolean =>
   storageClass.metadata.annotations?.['storageclass.kubernetes.io/is-default-class'] === 'true' ||
   storageClass.metadata.annotations?.['storageclass.beta.kubernetes.io/is-default-class'] === 'true';
-
-function validateStorageClass(storageClass: StorageClass): readonly FieldError[] {
-  const errors: FieldErrors = [];
-  if (!storageClass.provisioner) errors.push(required('provisioner'));
-  if (storageClass.reclaimPolicy !== undefined && !['Delete', 'Retain'].includes(storageClass.reclaimPolicy))
-    errors.push(notSupported('reclaimPolicy', storageClass.reclaimPolicy, ['Delete', 'Retain']));
-  if (storageClass.volumeBindingMode === undefined) errors.push(required('volumeBindingMode'));
-  else if (!['Immediate', 'WaitForFirstConsumer'].includes(storageClass.volumeBindingMode))
-    errors.push(notSupported('volumeBindingMode', storageClass.volumeBindingMode, ['Immediate', 'WaitForFirstConsumer']));
-  return errors;
-}
 
 export const storageClassKind = declareKind<StorageClass>({
   group,
@@ -43,15 +31,7 @@ export const storageClassKind = declareKind<StorageClass>({
   definition: 'io.k8s.api.storage.v1.StorageClass',
   defaults: (storageClass) => fill(storageClass, { reclaimPolicy: 'Delete', volumeBindingMode: 'Immediate' }),
   validate: validateStorageClass,
-  validateUpdate: (next, old) => {
-    const errors: FieldErrors = [];
-    for (const name of ['parameters', 'provisioner', 'reclaimPolicy', 'volumeBindingMode'] as const) {
-      if (JSON.stringify(next[name]) === JSON.stringify(old[name])) continue;
-      if (name === 'volumeBindingMode') immutableField(errors, next[name], old[name], name);
-      else errors.push({ type: 'Forbidden', field: name, detail: `updates to ${name} are forbidden.` });
-    }
-    return errors;
-  },
+  validateUpdate: validateStorageClass,
   columns: columns('Name Provisioner ReclaimPolicy VolumeBindingMode AllowVolumeExpansion? Age'),
   row: (storageClass, nowMs) => [
     `${storageClass.metadata.name}${isDefaultStorageClass(storageClass) ? ' (default)' : ''}`,
@@ -82,6 +62,8 @@ export const csiDriverKind = declareKind<CSIDriver>({
     });
     return spec === driver.spec ? driver : { ...driver, spec };
   },
+  validate: validateDriver,
+  validateUpdate: validateDriver,
   columns: columns('Name AttachRequired? PodInfoOnMount? StorageCapacity? TokenRequests RequiresRepublish? Modes Age'),
   row: (driver, nowMs) => [
     driver.metadata.name,
@@ -102,6 +84,7 @@ export const csiNodeKind = declareKind<CSINode>({
   namespaced: false,
   storagePrefix: 'csinodes',
   definition: 'io.k8s.api.storage.v1.CSINode',
+  validate: validateCsiNode,
   columns: columns('Name Drivers# Age'),
   row: (node, nowMs) => [node.metadata.name, (node.spec?.drivers ?? []).length, age(node, nowMs)],
 });
@@ -112,6 +95,8 @@ export const csiStorageCapacityKind = declareKind<CSIStorageCapacity>({
   resource: 'csistoragecapacities',
   storagePrefix: 'csistoragecapacities',
   definition: 'io.k8s.api.storage.v1.CSIStorageCapacity',
+  validate: validateCapacity,
+  validateUpdate: validateCapacity,
   columns: columns('Name StorageClassName Capacity'),
   row: (capacity) => [capacity.metadata.name, capacity.storageClassName, capacity.capacity ?? ''],
 });
@@ -167,6 +152,8 @@ export const volumeAttributesClassKind = declareKind<VolumeAttributesClass>({
   namespaced: false,
   storagePrefix: 'volumeattributesclasses',
   definition: 'io.k8s.api.storage.v1.VolumeAttributesClass',
+  validate: validateAttributesClass,
+  validateUpdate: validateAttributesClass,
   columns: columns('Name DriverName Age'),
   row: (attributes, nowMs) => [attributes.metadata.name, attributes.driverName, age(attributes, nowMs)],
 });

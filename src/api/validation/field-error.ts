@@ -118,3 +118,13 @@ export function checkText(
   const value = given ?? '';
   for (const problem of check(value)) errors.push(invalid(field, value, problem));
 }
+
+export function checkRequiredText(
+  errors: FieldErrors,
+  value: string | undefined,
+  field: string,
+  check: (value: string) => readonly string[],
+): void {
+  if (value) checkText(errors, value, field, check);
+  else errors.push(required(field));
+}

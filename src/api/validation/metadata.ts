@@ -1,6 +1,14 @@
 // The checks that every object's metadata gets, on create and on update (apimachinery/pkg/api/validation).
 import { sameJson } from '../meta/equality.ts';
-import { isConfigMapKey, isPathSegment, isQualifiedName, isValidLabelValue, validateName, type NameRule } from '../meta/names.ts';
+import {
+  isConfigMapKey,
+  isDns1123Subdomain,
+  isPathSegment,
+  isQualifiedName,
+  isValidLabelValue,
+  validateName,
+  type NameRule,
+} from '../meta/names.ts';
 import { encodeUtf8 } from '../meta/base64.ts';
 import type { ObjectMeta, OwnerReference } from '../meta/object.ts';
 import { checkText, forbidden, invalid, required, tooLong, type FieldErrors } from './field-error.ts';
@@ -161,4 +169,17 @@ export function immutableField(errors: FieldErrors, next: unknown, old: unknown,
 
 export function checkConfigKeys(errors: FieldErrors, data: Readonly<Record<string, unknown>> | undefined, field: string): void {
   for (const key in data) for (const problem of isConfigMapKey(key)) errors.push(invalid(`${field}[${key}]`, key, problem));
+}
+
+/** `example.com/ingress-controller` */
+export function checkControllerName(errors: FieldErrors, controller: string, field: string, maxLength: number): void {
+  const [host = '', ...path] = controller.split('/');
+  const rest = path.join('/');
+  if (controller.length > maxLength) errors.push(tooLong(field, maxLength));
+  if (host === '' || rest === '') errors.push(invalid(field, controller, 'must be a domain-prefixed path (such as "acme.io/foo")'));
+  else {
+    checkText(errors, host, field, isDns1123Subdomain);
+    if (!/^[A-Za-z0-9/\-._~%!$&'()*+,;=:]+$/.test(rest))
+      errors.push(invalid(field, rest, "Invalid path (regex used for validation is '[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+')"));
+  }
 }
