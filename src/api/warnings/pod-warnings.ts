@@ -1,7 +1,10 @@
 // Warnings about a pod or pod template that is valid but probably not what its author meant. Texts: kubernetes pkg/api/pod and
 // pkg/api/node.
-import type { Container, NodeSelectorTerm, PodSpec } from '../generated/core-v1.ts';
+import type { Container, NodeSelectorTerm, PodSpec, Volume, VolumeProjection } from '../generated/core-v1.ts';
 import { canonicalQuantity, quantityOf } from '../meta/quantity.ts';
+import { isValidLabelValue } from '../meta/names.ts';
+import { appArmorPrefix } from '../meta/well-known.ts';
+import { formatIp, parseIp } from '../networking/ip.ts';
 
 type Strings = Readonly<Record<string, string>>;
 /** Takes the path of a field and the text about it. */
@@ -22,6 +25,7 @@ const removedVolumes = {
   photonPersistentDisk: [11, 16],
   scaleIO: [16, 22],
   flocker: [22, 25],
+  storageOS: [22, 25],
   quobyte: [22, 25],
   glusterfs: [25, 26],
   cephfs: [28, 31],
@@ -32,17 +36,35 @@ const required = 'requiredDuringSchedulingIgnoredDuringExecution';
 const preferred = 'preferredDuringSchedulingIgnoredDuringExecution';
 
 export function warnOfVolume(warn: Warn, path: string, volume: object): void {
-  if ('gitRepo' in volume) warn(`${path}.gitRepo`, 'deprecated in v1.11');
+  if ('gitRepo' in volume) warn(`${path}.gitRepo`, 'deprecated in v1.11, and disabled by default in v1.33+');
   for (const [type, [since, until]] of Object.entries(removedVolumes))
-    if (type in volume) warn(`${path}.${type}`, `deprecated in v1.${since}, non-functional in v1.${until}+`);
+    if (type in volume || type.toLowerCase() in volume)
+      warn(`${path}.${type}`, `deprecated in v1.${since}, non-functional in v1.${until}+`);
 }
 
-function warnOfNodeLabel(warn: Warn, path: string, label: string): void {
+export function warnOfNodeLabel(warn: Warn, path: string, label: string): void {
   if (oldNodeLabels.has(label)) warn(path, `${label} is ${oldNodeLabels.get(label)}`);
 }
 
 export function warnOfNodeTerm(warn: Warn, path: string, term: NodeSelectorTerm | undefined): void {
-  term?.matchExpressions?.forEach(({ key }, index) => warnOfNodeLabel(warn, `${path}.matchExpressions[${index}].key`, key));
+  term?.matchExpressions?.forEach(({ key, values }, index) => {
+    const at = `${path}.matchExpressions[${index}]`;
+    warnOfNodeLabel(warn, `${at}.key`, key);
+    values?.forEach((value, which) => {
+      for (const problem of isValidLabelValue(value)) warn(`${at}.values[${which}]`, `${value} is invalid, ${problem}`);
+    });
+  });
+}
+
+export function warnOfIp(warn: Warn, path: string, text: string | undefined): void {
+  const ip = text?.includes(':') === true ? parseIp(text) : undefined;
+  if (ip !== undefined && formatIp(ip) !== text)
+    warn(path, `IPv6 address "${text}" should be in RFC 5952 canonical format ("${formatIp(ip)}")`);
+}
+
+function warnOfFraction(warn: Warn, path: string, value: string | undefined): void {
+  if (value !== undefined && quantityOf(value).nanos % 1_000_000_000n !== 0n)
+    warn(path, `fractional byte value "${canonicalQuantity(value)}" is invalid, must be an integer`);
 }
 
 /** Catches `100m` where `100M` was meant. */
@@ -52,11 +74,7 @@ export function warnOfBytes(
   resources: { readonly limits?: Strings; readonly requests?: Strings } | undefined,
 ): void {
   for (const name of ['memory', 'ephemeral-storage', 'storage'])
-    for (const part of ['limits', 'requests'] as const) {
-      const value = resources?.[part]?.[name];
-      if (value !== undefined && quantityOf(value).nanos % 1_000_000_000n !== 0n)
-        warn(`${path}.${part}[${name}]`, `fractional byte value "${canonicalQuantity(value)}" is invalid, must be an integer`);
-    }
+    for (const part of ['limits', 'requests'] as const) warnOfFraction(warn, `${path}.${part}[${name}]`, resources?.[part]?.[name]);
 }
 
 /** `prefix` is the path of the template with a final dot, or '' for a pod. */
@@ -72,7 +90,14 @@ export function warnOfPod(warnAt: Warn, prefix: string, spec: PodSpec, annotatio
   ignored('scheduler.alpha.kubernetes.io/critical-pod', '1.16', 'priorityClassName');
   ignored('security.alpha.kubernetes.io/sysctls', '1.11', 'sysctls');
   ignored('security.alpha.kubernetes.io/unsafe-sysctls', '1.11', 'sysctls');
-  spec.volumes?.forEach((volume, index) => warnOfVolume(warn, `spec.volumes[${index}]`, volume));
+  spec.volumes?.forEach((volume, index) => {
+    const path = `spec.volumes[${index}]`;
+    warnOfVolume(warn, path, volume);
+    warnOfBytes(warn, `${path}.ephemeral.volumeClaimTemplate.spec.resources`, volume.ephemeral?.volumeClaimTemplate?.spec?.resources);
+  });
+  for (const volume of spec.volumes ?? []) warnOfFiles(warnAt, volume);
+  for (const name in spec.overhead)
+    if (name === 'memory' || name === 'ephemeral-storage') warnOfFraction(warn, `spec.overhead[${name}]`, spec.overhead[name]);
   for (const [index, { ip }] of repeated(spec.hostAliases, (each) => each.ip))
     warn(`spec.hostAliases[${index}].ip`, `duplicate ip "${ip}"`);
   for (const [index, { name = '' }] of repeated(spec.imagePullSecrets, (each) => each.name))
@@ -83,6 +108,9 @@ export function warnOfPod(warnAt: Warn, prefix: string, spec: PodSpec, annotatio
   for (const { container, path } of containers) {
     if (container.securityContext?.seccompProfile === undefined)
       ignored(`container.seccomp.security.alpha.kubernetes.io/${container.name}`, '1.27', 'seccompProfile');
+    const appArmor = appArmorPrefix + container.name;
+    if (appArmor in annotations && (container.securityContext?.appArmorProfile ?? spec.securityContext?.appArmorProfile) === undefined)
+      warn(`metadata.annotations[${appArmor}]`, 'deprecated since v1.30; use the "appArmorProfile" field instead');
     warnOfBytes(warn, `${path}.resources`, container.resources);
     for (const [index, { name, value = '' }] of repeated(container.env, (each) => each.name)) {
       const extendsEarlier = value.includes(`$(${name})`) && value !== `$(${name})`;
@@ -100,6 +128,38 @@ export function warnOfPod(warnAt: Warn, prefix: string, spec: PodSpec, annotatio
       if (podAffinityTerm?.labelSelector === undefined)
         warn(`spec.affinity.${kind}.${preferred}[${index}].podAffinityTerm.labelSelector`, matchesNoPod);
   }
+  spec.dnsConfig?.nameservers?.forEach((ip, index) => warnOfIp(warn, `spec.dnsConfig.nameservers[${index}]`, ip));
+  spec.hostAliases?.forEach(({ ip }, index) => warnOfIp(warn, `spec.hostAliases[${index}].ip`, ip));
+}
+
+/** The files that a volume or one of its projections lists, and the name of their source. */
+function filesOf({
+  configMap,
+  secret,
+  downwardAPI,
+  serviceAccountToken: token,
+}: FileSource): readonly (readonly [path: string, source: string])[] {
+  const from = (source: string, items: readonly { readonly path: string }[] = []) =>
+    items.map(({ path }) => [path.replace(/\/+$/, ''), source] as const);
+  if (configMap?.items !== undefined) return from(`ConfigMap "${configMap.name}"`, configMap.items);
+  if (secret?.items !== undefined) return from(`Secret "${secret.secretName ?? secret.name}"`, secret.items);
+  return token === undefined ? from('DownwardAPI', downwardAPI?.items) : from('ServiceAccountToken', [token]);
+}
+
+type FileSource = VolumeProjection & Pick<Volume, 'secret'>;
+
+/** One file hides another if their paths are equal, or if one is a folder of the other. */
+function warnOfFiles(warn: Warn, volume: Volume): void {
+  const sources = volume.projected?.sources;
+  const files = sources?.flatMap(filesOf) ?? filesOf(volume);
+  if (sources?.some((source) => Object.keys(source).length === 0)) warn('', `volume "${volume.name}" (Projected) has no sources provided`);
+  files.forEach(([path, source], index) => {
+    for (const [other, otherSource] of files.slice(0, index)) {
+      if (path !== other && !path.startsWith(`${other}/`) && !other.startsWith(`${path}/`)) continue;
+      if (sources === undefined) warn(`volume "${volume.name}" (${source})`, `overlapping paths: "${path}" with "${other}"`);
+      else warn(`volume "${volume.name}" (Projected)`, `overlapping paths: "${path}" (${source}) with "${other}" (${otherSource})`);
+    }
+  });
 }
 
 function warnOfNodePlacement(warn: Warn, { nodeSelector = {}, affinity, topologySpreadConstraints }: PodSpec): void {
@@ -120,8 +180,21 @@ function warnOfPorts(warn: Warn, prefix: string, containers: readonly { readonly
   const ports = containers.flatMap(({ container, path }) =>
     (container.ports ?? []).map((port, index) => ({ ...port, path: `${prefix}${path}.ports[${index}]` })),
   );
-  for (const [, port, first] of repeated(ports, (each) => `${each.containerPort}/${each.protocol} ${each.hostIP}:${each.hostPort}`))
-    warn(port.path, `duplicate port definition with ${first.path}`);
+  ports.forEach(({ path, name = '', containerPort, protocol, hostIP = '', hostPort = 0 }, index) => {
+    if (hostIP !== '' && hostPort === 0)
+      warn(
+        path,
+        `hostIP set without hostPort: {Name:${name} HostPort:0 ContainerPort:${containerPort} Protocol:${protocol} HostIP:${hostIP}}`,
+      );
+    for (const other of ports.slice(0, index)) {
+      if (other.containerPort !== containerPort || other.protocol !== protocol) continue;
+      const { hostIP: otherIp = '', hostPort: otherPort = 0 } = other;
+      if (hostIP === otherIp && hostPort === otherPort) warn(path, `duplicate port definition with ${other.path}`);
+      else if (hostPort === 0 || otherPort === 0) warn(path, `overlapping port definition with ${other.path}`);
+      else if (hostPort === otherPort && (hostIP === '' || otherIp === ''))
+        warn(path, `dangerously ambiguous port definition with ${other.path}`);
+    }
+  });
   for (const [, port, first] of repeated(ports, (each) => each.name || each.path))
     warn(
       port.path,

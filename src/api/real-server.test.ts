@@ -1,0 +1,172 @@
+// Requests that the simulator once answered differently from a real kube-apiserver. The expected texts are that server's (v1.34.3).
+import { describe, expect, it } from 'vitest';
+import { encodeBase64 } from './meta/base64.ts';
+import type { ApiObject } from './meta/object.ts';
+import { findKind } from './registry.ts';
+import { make, template, workload, type Parts } from './testing/kind-objects.ts';
+import { formatFieldError } from './validation/field-error.ts';
+import { computeWarnings } from './warnings/warnings.ts';
+
+const create = (type: string, parts: Parts): ApiObject => make(...(type.split(' ') as [string, string]), parts);
+const kindOf = (type: string) => findKind(...(type.split(' ') as [string, string]));
+const pod = (container: object, spec: object = {}): Parts => ({ spec: { containers: [{ name: 'a', image: 'x', ...container }], ...spec } });
+const job = (spec: object): Parts => ({ spec: { template: template({ a: 'b' }, { restartPolicy: 'Never' }), ...spec } });
+const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+const mounting = (name: string): Parts => ({
+  spec: {
+    ...workload,
+    template: template({ app: 'web' }, pod({ volumeMounts: [{ name, mountPath: '/d' }] }).spec as object),
+    volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claim }],
+  },
+});
+const event = {
+  regarding: { kind: 'Pod', namespace: 'default', name: 'a' },
+  eventTime: '2026-01-01T00:00:00.000000Z',
+  type: 'Normal',
+  reason: 'Pulled',
+  action: 'Pull',
+  reportingController: 'a',
+  reportingInstance: 'a-1',
+};
+const pem = (type: string): string => encodeBase64(`-----BEGIN ${type}-----\nYQ==\n-----END ${type}-----\n`);
+
+describe('a new object', () => {
+  it.each<[string, Parts, string]>([
+    ['apps/v1 StatefulSet', mounting('data'), ''],
+    ['apps/v1 StatefulSet', mounting('date'), 'spec.template.spec.containers[0].volumeMounts[0].name: Not found: "date"'],
+    ['apps/v1 StatefulSet', { spec: { ...workload, serviceName: 'a.b' } }, 'spec.serviceName: Invalid value: "a.b": must not contain dots'],
+    [
+      'batch/v1 Job',
+      job({ selector: { matchLabels: { a: 'b' } } }),
+      'spec.selector: Invalid value: {"matchLabels":{"a":"b","batch.kubernetes.io/controller-uid":"u"}}: `selector` not auto-generated',
+    ],
+    [
+      'batch/v1 Job',
+      job({ podFailurePolicy: { rules: [{ action: 'FailJob', onExitCodes: { operator: 'In', values: [2, 1] } }] } }),
+      'spec.podFailurePolicy.rules[0].onExitCodes.values: Invalid value: [2,1]: must be ordered',
+    ],
+    [
+      'batch/v1 Job',
+      job({ completionMode: 'Indexed', completions: 5, successPolicy: { rules: [{ succeededIndexes: '0,2-3', succeededCount: 4 }] } }),
+      'spec.successPolicy.rules[0].succeededCount: Invalid value: 4: must be less than or equal to 3 ' +
+        '(the number of indexes in the specified succeededIndexes field)',
+    ],
+    [
+      'v1 Pod',
+      { ...pod({}), metadata: { annotations: { 'controller.kubernetes.io/pod-deletion-cost': 'x' } } },
+      'metadata.annotations[controller.kubernetes.io/pod-deletion-cost]: Invalid value: "x": must be a 32bit integer',
+    ],
+    [
+      'v1 PersistentVolumeClaim',
+      {
+        spec: {
+          ...claim,
+          dataSource: { kind: 'PersistentVolumeClaim', name: 'a' },
+          dataSourceRef: { kind: 'PersistentVolumeClaim', name: 'b' },
+        },
+      },
+      'spec: Invalid value: {}: must match dataSourceRef',
+    ],
+    ['events.k8s.io/v1 Event', event, ''],
+    ['events.k8s.io/v1 Event', { ...event, action: '' }, 'action: Required value'],
+    [
+      'storage.k8s.io/v1 VolumeAttributesClass',
+      { driverName: 'a' },
+      'parameters: Required value: must contain at least one key/value pair',
+    ],
+    ['storage.k8s.io/v1 CSINode', { spec: { drivers: [{ name: 'a' }] } }, 'spec.drivers[0].nodeID: Required value'],
+    [
+      'node.k8s.io/v1 RuntimeClass',
+      { handler: 'a', overhead: { podFixed: { cpu: '-1' } } },
+      'overhead.limits[cpu]: Invalid value: "-1": must be greater than or equal to 0',
+    ],
+    [
+      'networking.k8s.io/v1 IPAddress',
+      { metadata: { name: '10.0.0.1' }, spec: { parentRef: { resource: 'services' } } },
+      'spec.parentRef.name: Required value',
+    ],
+  ])('%# is validated: %s', (type, parts, expected) => {
+    expect(kindOf(type)?.validate(create(type, parts)).map(formatFieldError).join('\n')).toBe(expected);
+  });
+
+  it.each<[string, Parts, string]>([
+    [
+      'v1 Pod',
+      pod({ ports: [{ containerPort: 80 }, { containerPort: 80, hostPort: 80 }] }),
+      'spec.containers[0].ports[1]: overlapping port definition with spec.containers[0].ports[0]',
+    ],
+    [
+      'v1 Pod',
+      pod({}, { volumes: [{ name: 'v', secret: { secretName: 's', items: ['a', 'ab', 'a/b'].map((path) => ({ key: 'k', path })) } }] }),
+      'volume "v" (Secret "s"): overlapping paths: "a/b" with "a"',
+    ],
+    ['v1 Secret', { type: 'kubernetes.io/tls', data: { 'tls.crt': pem('CERTIFICATE'), 'tls.key': pem('EC PRIVATE KEY') } }, ''],
+    [
+      'v1 Secret',
+      { type: 'kubernetes.io/tls', data: { 'tls.crt': pem('CERTIFICATE'), 'tls.key': '' } },
+      'tls: failed to find any PEM data in key input',
+    ],
+    [
+      'v1 Endpoints',
+      { subsets: [{ addresses: [{ ip: 'fd00:0::A' }] }] },
+      'subsets[0].addresses[0].ip: IPv6 address "fd00:0::A" should be in RFC 5952 canonical format ("fd00::a")',
+    ],
+    ['discovery.k8s.io/v1 EndpointSlice', { addressType: 'FQDN' }, 'spec.addressType: FQDN endpoints are deprecated'],
+    [
+      'apiextensions.k8s.io/v1 CustomResourceDefinition',
+      { spec: { versions: [{ schema: { openAPIV3Schema: { properties: { a: { type: 'string', format: 'colour' } } } } }] } },
+      'unrecognized format "colour"',
+    ],
+  ])('%# gets its warnings: %s', (type, parts, expected) => {
+    const object = create(type, parts);
+    expect(computeWarnings(object.kind ?? '', object, undefined).join('\n')).toBe(expected);
+  });
+
+  it('requests what its containers request, and gets its class from the resources of the whole pod', () => {
+    const limits = { cpu: '2', memory: '1Gi' };
+    expect(create('v1 Pod', pod({}, { resources: { limits } }))).toMatchObject({ status: { qosClass: 'Guaranteed' } });
+    const sharing = create('v1 Pod', pod({ resources: { requests: { cpu: '1' } } }, { resources: { limits } }));
+    expect(sharing).toMatchObject({ spec: { resources: { requests: { cpu: '1', memory: '1Gi' } } } });
+  });
+
+  it.each<[string, Parts, string]>([
+    ['apps/v1 DaemonSet', { spec: { ...workload, template: pod({ ports: [{ containerPort: 80 }] }, { hostNetwork: true }) } }, 'hostPort'],
+    ['apps/v1 StatefulSet', { spec: { ...workload, updateStrategy: { type: 'RollingUpdate' } } }, 'partition'],
+    ['v1 PersistentVolumeClaim', { spec: { ...claim, dataSource: { kind: 'Backup', name: 'a' } } }, 'dataSource'],
+    ['rbac.authorization.k8s.io/v1 RoleBinding', { subjects: [{ kind: 'ServiceAccount', name: 'a' }] }, 'namespace'],
+  ])('%# %s is stored without a field', (type, parts, field) => {
+    expect(JSON.stringify({ ...create(type, parts), metadata: {} })).not.toContain(field);
+  });
+});
+
+describe('an update', () => {
+  const gated = (nodeSelector: object): Parts => pod({}, { schedulingGates: [{ name: 'a' }], nodeSelector });
+  const indexed = (completions: number): Parts => job({ completionMode: 'Indexed', completions, parallelism: 2 });
+  it.each<[string, Parts, Parts, string]>([
+    ['v1 Pod', gated({ a: 'b' }), gated({ a: 'b', c: 'd' }), ''],
+    [
+      'v1 Pod',
+      gated({ a: 'b' }),
+      gated({ a: 'c' }),
+      'spec.nodeSelector: Invalid value: {"a":"c"}: only additions to spec.nodeSelector are allowed (no mutations or deletions)',
+    ],
+    ['batch/v1 Job', indexed(3), indexed(4), 'spec.completions: Invalid value: 4: can only be modified in tandem with spec.parallelism'],
+    ['events.k8s.io/v1 Event', event, { ...event, note: 'new' }, 'message: Invalid value: "new": field is immutable'],
+    [
+      'storage.k8s.io/v1 CSIDriver',
+      {},
+      { spec: { attachRequired: false } },
+      'spec.attachedRequired: Invalid value: false: field is immutable',
+    ],
+    [
+      'v1 Service',
+      { spec: { ports: [{ port: 80 }], externalIPs: ['1.2.3.4'] } },
+      { spec: { ports: [{ port: 80 }], externalTrafficPolicy: 'Cluster' } },
+      '',
+    ],
+  ])('%# is validated: %s', (type, before, after, expected) => {
+    const old = create(type, before);
+    const next = kindOf(type)?.prepareForUpdate?.(create(type, after), old) ?? old;
+    expect(kindOf(type)?.validateUpdate?.(next, old).map(formatFieldError).join('\n')).toBe(expected);
+  });
+});
