@@ -23,17 +23,21 @@ export interface UpdateOptions {
   /** Sets fields that clients may not: the deletion marks. */
   readonly finish?: (object: StoredObject) => StoredObject;
 }
-/** API groups (not kinds) whose updates must carry resourceVersion. */
+/** The API groups and the resources whose updates must carry resourceVersion. */
 const versionedUpdate = new Set([
   'apiextensions.k8s.io',
   'apiregistration.k8s.io',
   'admissionregistration.k8s.io',
   'coordination.k8s.io',
-  'flowcontrol.apiserver.k8s.io',
   'node.k8s.io',
   'policy',
+  'csidrivers',
+  'csinodes',
+  'csistoragecapacities',
+  'volumeattachments',
 ]);
-const wantsVersion = ({ group, custom }: ServedResource['declaration']): boolean => custom !== undefined || versionedUpdate.has(group);
+const wantsVersion = ({ group, resource, custom }: ServedResource['declaration']): boolean =>
+  custom !== undefined || versionedUpdate.has(group) || versionedUpdate.has(resource);
 
 /** One update on its way through admission. `existing` is in the requested version. */
 interface Update {

@@ -44,6 +44,14 @@ export const returnsDeleted = new Set([
   'persistentvolumeclaims',
   'podtemplates',
   'resourcequotas',
+  'storageclasses.storage.k8s.io',
+  'csinodes.storage.k8s.io',
+  'csidrivers.storage.k8s.io',
+  'volumeattachments.storage.k8s.io',
+  'deviceclasses.resource.k8s.io',
+  'resourceclaims.resource.k8s.io',
+  'resourceclaimtemplates.resource.k8s.io',
+  'resourceslices.resource.k8s.io',
 ]);
 /** Kinds that are kept for a while only. */
 export const isShortLived = (prefix: string): boolean => prefix === 'events';

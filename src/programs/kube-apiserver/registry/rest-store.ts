@@ -345,8 +345,8 @@ export class RestStore {
   }
 
   private deletedAnswer(target: Target, object: StoredObject): StoredObject | Status {
-    const { declaration } = target.resource;
-    return declaration.group === '' && returnsDeleted.has(declaration.resource)
+    const { group, resource } = target.resource.declaration;
+    return returnsDeleted.has(group === '' ? resource : `${resource}.${group}`)
       ? fromStorageForm(target.resource, object)
       : success(detailsOf(target, object));
   }

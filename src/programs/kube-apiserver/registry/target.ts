@@ -25,9 +25,20 @@ export function invalidObject(resource: ServedResource, name: string, errors: re
   return invalid(group, kind, name, errors, formatFieldError);
 }
 
-export function checkPreconditions(target: Target, object: StoredObject, options: DeleteOptions): StoredObject {
-  const mismatch = findFailedPrecondition(object, options, false);
-  if (mismatch !== undefined) throw conflict(nameOf(target), target.name, mismatch);
+/** For namespaces and CRDs, whose deletion has its own code and its own message. */
+export function checkPreconditions(target: Target, object: StoredObject, { preconditions }: DeleteOptions): StoredObject {
+  for (const [key, name] of [
+    ['uid', 'UID'],
+    ['resourceVersion', 'ResourceVersion'],
+  ] as const) {
+    const [wanted, stored] = [preconditions?.[key], object.metadata[key]];
+    if (wanted !== undefined && wanted !== stored)
+      throw conflict(
+        nameOf(target),
+        target.name,
+        `Precondition failed: ${name} in precondition: ${wanted}, ${name} in object meta: ${stored}`,
+      );
+  }
   return object;
 }
 
