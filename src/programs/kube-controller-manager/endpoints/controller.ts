@@ -41,7 +41,7 @@ export function startEndpointsController(context: ControllerContext): void {
       yield* ignoring(isNotFound, client.delete(refs.endpoints, namespace, name));
       return;
     }
-    if (!selectsPods(service)) return;
+    if (!selectsPods(service) || service.spec.type === 'ExternalName') return;
     const mine = pods.list(namespace).filter((pod) => matchesMap(service.spec.selector, pod.metadata.labels));
     const all = computeSubsets(service, mine);
     const subsets = truncateSubsets(all);

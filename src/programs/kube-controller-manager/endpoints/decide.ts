@@ -1,4 +1,4 @@
-// The older list of a Service's endpoints: addresses grouped by the ports they serve. Pure.
+// The older list of a Service's endpoints: ports grouped by the addresses that serve them. Pure.
 import type { Pod, Service, EndpointAddress, EndpointPort, EndpointSubset } from '../../../api/generated/core-v1.ts';
 import { definedFields, omitEmpty } from '../../../api/meta/defined-fields.ts';
 import { canonicalText } from '../../../api/meta/hash.ts';
@@ -9,39 +9,48 @@ import { isReady, isTerminating } from '../shared/pods.ts';
 /** At most this many addresses; more are cut, and an annotation says so. */
 const capacity = 1000;
 
+interface Group {
+  readonly ports: EndpointPort[];
+  readonly ready: EndpointAddress[];
+  readonly notReady: EndpointAddress[];
+}
+
+const sameItems = <T>(left: readonly T[], right: readonly T[]): boolean =>
+  left.length === right.length && left.every((item, at) => item === right[at]);
+
 export function computeSubsets(service: Service, pods: readonly Pod[]): readonly EndpointSubset[] {
   const family = service.spec.ipFamilies?.[0] ?? 'IPv4';
-  const groups = new Map<string, { ports: EndpointPort[]; ready: EndpointAddress[]; notReady: EndpointAddress[] }>();
-  const put = (pod: Pod, ports: EndpointPort[]): void => {
+  // Each port gets its addresses. Ports with the same addresses then share a subset.
+  const byPort = new Map<string, Group>();
+  for (const pod of pods) {
     const ip = addressOf(pod, family);
-    if (ip === undefined) return;
+    if (ip === undefined || !canBeEndpoint(pod) || (isTerminating(pod) && service.spec.publishNotReadyAddresses !== true)) continue;
     const address: EndpointAddress = {
       ip,
       ...definedFields({ hostname: hostnameFor(pod, service), nodeName: pod.spec.nodeName }),
       targetRef: { kind: 'Pod', namespace: pod.metadata.namespace ?? '', name: pod.metadata.name, uid: pod.metadata.uid ?? '' },
     };
-    const key = JSON.stringify(ports);
-    let group = groups.get(key);
-    if (group === undefined) groups.set(key, (group = { ports, ready: [], notReady: [] }));
-    (service.spec.publishNotReadyAddresses === true || isReady(pod) ? group.ready : group.notReady).push(address);
-  };
-  for (const pod of pods) {
-    if (!canBeEndpoint(pod) || (isTerminating(pod) && service.spec.publishNotReadyAddresses !== true)) continue;
-    const ports: EndpointPort[] = [];
+    const put = (key: string, ports: EndpointPort[]): void => {
+      let group = byPort.get(key);
+      if (group === undefined) byPort.set(key, (group = { ports, ready: [], notReady: [] }));
+      (service.spec.publishNotReadyAddresses === true || isReady(pod) ? group.ready : group.notReady).push(address);
+    };
+    if ((service.spec.ports ?? []).length === 0 && service.spec.clusterIP === 'None') put('', []);
     for (const port of service.spec.ports ?? []) {
+      const { name, protocol = 'TCP', appProtocol } = port;
       const number = findPort(pod, port);
-      if (number === undefined) continue;
-      ports.push({
-        ...omitEmpty({ name: port.name }),
-        port: number,
-        protocol: port.protocol ?? 'TCP',
-        ...definedFields({ appProtocol: port.appProtocol }),
-      });
+      if (number !== undefined)
+        put(`${name}/${number}`, [{ ...omitEmpty({ name }), port: number, protocol, ...definedFields({ appProtocol }) }]);
     }
-    if ((service.spec.ports ?? []).length === 0 ? service.spec.clusterIP === 'None' : ports.length > 0) put(pod, ports);
+  }
+  const groups: Group[] = [];
+  for (const group of byPort.values()) {
+    const same = groups.find(({ ready, notReady }) => sameItems(ready, group.ready) && sameItems(notReady, group.notReady));
+    if (same === undefined) groups.push(group);
+    else same.ports.push(...group.ports);
   }
   const byIp = (left: EndpointAddress, right: EndpointAddress): number => ascending(left.ip, right.ip);
-  return [...groups.values()]
+  return groups
     .map(({ ports, ready, notReady }) =>
       omitEmpty({
         addresses: ready.sort(byIp),

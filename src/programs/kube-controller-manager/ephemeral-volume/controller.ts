@@ -37,8 +37,8 @@ export function startEphemeralVolumeController(context: ControllerContext): void
         recorder.event(
           { ...pod, apiVersion: 'v1', kind: 'Pod' },
           'Warning',
-          'EphemeralVolumeConflict',
-          `PVC ${namespace}/${claimName} was not created for pod ${key} (pod is not owner)`,
+          'FailedBinding',
+          `ephemeral volume ${volume}: PVC ${namespace}/${claimName} was not created for pod ${key} (pod is not owner)`,
         );
         continue;
       }

@@ -118,7 +118,8 @@ class Binder {
 
   private *lose(claim: PersistentVolumeClaim): Task<void> {
     if (claim.status?.phase === 'Lost') return;
-    this.recordEvent(claim, 'Warning', 'ClaimLost', 'Bound claim has lost reference to PersistentVolume. Data on the volume is lost!');
+    const lost = claim.spec.volumeName ? 'its' : 'reference to';
+    this.recordEvent(claim, 'Warning', 'ClaimLost', `Bound claim has lost ${lost} PersistentVolume. Data on the volume is lost!`);
     yield* this.writeClaimStatus(claim, { phase: 'Lost' });
   }
 
