@@ -113,6 +113,19 @@ it('F10: a pod without the named port is in the EndpointSlice, but not in the En
   until('kubectl get endpointslice,endpoints', /IPv4 +<unset> +10\.244[^]*web +<none>/);
 });
 
+it('F10: Endpoints group the ports that the same pods serve', () => {
+  const member = (name: string, ports: string): string => pod(`${name}, labels: {app: w}`, `image: nginx, ports: [${ports}]`);
+  const ports = '[{name: a, port: 80, targetPort: http}, {name: b, port: 81}, {name: c, port: 82}]';
+  apply(
+    member('a', '{name: http, containerPort: 80}') +
+      member('b', '') +
+      object('v1 Service', 'w', `spec: {selector: {app: w}, ports: ${ports}}`),
+  );
+  ready();
+  const subsets = `kubectl get endpoints w -o jsonpath='{range .subsets[*]}({.ports[*].name}: {.addresses[*].targetRef.name}){end}'`;
+  until(subsets, /^(?=[^]*\(a: a\))(?=[^]*\(b c: [ab] [ab]\))/);
+});
+
 it('F12: a NetworkPolicy that denies all also stops DNS', () => {
   sh('kubectl run a --image=busybox -- sleep 3600');
   const lookup = 'kubectl exec a -- nslookup kubernetes.default.svc.cluster.local';
@@ -141,6 +154,34 @@ it('F15: references are validated', () => {
 it('F16: the scheduler names the claim that is missing', () => {
   apply(pod('a', 'image: nginx', 'volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]'));
   until('kubectl get events', /0\/1 nodes are available: persistentvolumeclaim "data" not found\. not found\n/);
+});
+
+it('F16: other plugins refuse before they look at a node', () => {
+  const named = (name: string): string => `{key: metadata.name, operator: In, values: [${name}]}`;
+  const terms = `{nodeSelectorTerms: [{matchFields: [${named('a')}, ${named('b')}]}]}`;
+  const claim = 'spec: {storageClassName: none, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}';
+  apply(
+    pod('a', 'image: nginx', `affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: ${terms}}}`) +
+      object('v1 PersistentVolumeClaim', 'b-v', claim) +
+      pod('b', 'image: nginx', `volumes: [{name: v, ephemeral: {volumeClaimTemplate: {${claim}}}}]`),
+  );
+  until('kubectl get events', /available: pod affinity terms conflict\. not found/);
+  until('kubectl get events', /available: PVC \S+ was not created for pod \S+ \(pod is not owner\)\. not found/);
+});
+
+it('F16: a ReadWriteOncePod claim serves one pod at a time', () => {
+  const common = 'storageClassName: once, accessModes: [ReadWriteOncePod]';
+  const user = (name: string): string => pod(name, 'image: nginx', 'volumes: [{name: v, persistentVolumeClaim: {claimName: once}}]');
+  apply(
+    object('v1 PersistentVolume', 'once', `spec: {${common}, capacity: {storage: 1Gi}, hostPath: {path: /tmp/once}}`) +
+      object('v1 PersistentVolumeClaim', 'once', `spec: {${common}, resources: {requests: {storage: 1Gi}}}`) +
+      user('a'),
+  );
+  ready();
+  apply(user('b'));
+  until('kubectl get events', /ReadWriteOncePod access mode already in-use by another pod/);
+  sh('kubectl delete pod a');
+  expect(ready()).toContain('pod/b condition met');
 });
 
 it('F17: creating an object with a resourceVersion is a server error', () => {

@@ -12,6 +12,7 @@ import { nodeResourcesFit } from './plugins/node-resources-fit/plugin.ts';
 import { nodeUnschedulable } from './plugins/node-unschedulable/plugin.ts';
 import { podTopologySpread } from './plugins/pod-topology-spread/plugin.ts';
 import { taintToleration } from './plugins/taint-toleration/plugin.ts';
+import { volumeRestrictions } from './plugins/volume-restrictions/plugin.ts';
 import { volumeBinding } from './plugins/volume-binding/plugin.ts';
 import { dynamicResources } from './plugins/dynamic-resources/plugin.ts';
 
@@ -23,6 +24,7 @@ export const plugins: readonly Plugin[] = [
   nodeAffinity,
   nodePorts,
   nodeResourcesFit,
+  volumeRestrictions,
   volumeBinding,
   podTopologySpread,
   interPodAffinity,

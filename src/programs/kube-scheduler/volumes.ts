@@ -31,6 +31,8 @@ export interface VolumeNeeds {
   readonly bound: readonly string[];
   /** Claims that wait for their first consumer. */
   readonly toBind: readonly PersistentVolumeClaim[];
+  /** Names of its ReadWriteOncePod claims. */
+  readonly exclusive: readonly string[];
 }
 
 /** The volumes to bind or provision before the pod is bound to `node`. */
@@ -63,14 +65,12 @@ export class VolumeBinder implements VolumeView {
   ) {}
 
   needs({ metadata, spec }: Pod): VolumeNeeds | string | undefined {
-    const bound: string[] = [];
-    const toBind: PersistentVolumeClaim[] = [];
-    let hasClaims = false;
+    const claims: PersistentVolumeClaim[] = [];
     for (const { name: volumeName, persistentVolumeClaim, ephemeral } of spec.volumes ?? []) {
       const name = ephemeral === undefined ? persistentVolumeClaim?.claimName : `${metadata.name}-${volumeName}`;
       if (name === undefined) continue;
-      hasClaims = true;
-      const claim = this.informers.claims.get(`${metadata.namespace ?? ''}/${name}`);
+      const key = `${metadata.namespace ?? ''}/${name}`;
+      const claim = this.informers.claims.get(key);
       if (claim === undefined)
         return ephemeral === undefined
           ? `persistentvolumeclaim "${name}" not found`
@@ -78,12 +78,16 @@ export class VolumeBinder implements VolumeView {
       if (claim.status?.phase === 'Lost')
         return `persistentvolumeclaim "${name}" bound to non-existent persistentvolume "${claim.spec.volumeName ?? ''}"`;
       if (claim.metadata.deletionTimestamp !== undefined) return `persistentvolumeclaim "${name}" is being deleted`;
-      if (isBound(claim)) bound.push(claim.spec.volumeName ?? '');
-      else if ((claim.spec.volumeName ?? '') === '' && this.classOf(claim)?.volumeBindingMode === 'WaitForFirstConsumer')
-        toBind.push(claim);
-      else return 'pod has unbound immediate PersistentVolumeClaims';
+      if (ephemeral !== undefined && claim.metadata.ownerReferences?.some(({ uid }) => uid === metadata.uid) !== true)
+        return `PVC ${key} was not created for pod ${metadata.namespace ?? ''}/${metadata.name} (pod is not owner)`;
+      claims.push(claim);
     }
-    return hasClaims ? { bound, toBind } : undefined;
+    if (claims.length === 0) return undefined;
+    const toBind = claims.filter((claim) => !isBound(claim));
+    if (toBind.some((claim) => claim.spec.volumeName || this.classOf(claim)?.volumeBindingMode !== 'WaitForFirstConsumer'))
+      return 'pod has unbound immediate PersistentVolumeClaims';
+    const exclusive = claims.filter((claim) => claim.spec.accessModes?.includes('ReadWriteOncePod')).map((claim) => claim.metadata.name);
+    return { bound: claims.filter(isBound).map((claim) => claim.spec.volumeName ?? ''), toBind, exclusive };
   }
 
   plan({ bound, toBind }: VolumeNeeds, place: Place): VolumePlan | string {

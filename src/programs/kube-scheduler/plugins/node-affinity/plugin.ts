@@ -11,6 +11,7 @@ export const nodeAffinity: Plugin = {
     prepare: (pod: PodInfo): Prepared<undefined> => {
       if (pod.nodeMatches === undefined) return skip;
       const only = namedNodes(pod);
+      if (only?.size === 0) return { kind: 'refuse', refusal: { reasons: ['pod affinity terms conflict'], unresolvable: true } };
       return only === undefined ? { kind: 'state', state: undefined } : { kind: 'state', state: undefined, only };
     },
     check: (_state: undefined, pod: PodInfo, node: NodeInfo) => (pod.nodeMatches?.(node.name, node.labels) === false ? refusal : undefined),
@@ -36,9 +37,9 @@ function namedNodes(pod: PodInfo): ReadonlySet<string> | undefined {
   if (terms === undefined || terms.length === 0) return undefined;
   const names = new Set<string>();
   for (const { matchFields } of terms) {
-    const pin = (matchFields ?? []).find(({ key, operator }) => key === 'metadata.name' && operator === 'In');
+    const [pin, ...others] = (matchFields ?? []).filter(({ key, operator }) => key === 'metadata.name' && operator === 'In');
     if (pin === undefined) return undefined;
-    for (const name of pin.values ?? []) names.add(name);
+    for (const name of pin.values ?? []) if (others.every(({ values }) => values?.includes(name))) names.add(name);
   }
   return names;
 }
