@@ -185,11 +185,11 @@ describe('Events', () => {
     ).toEqual(['event-test']);
     const own = ({ metadata: { resourceVersion: _r, managedFields: _m, ...metadata }, ...rest }: Body): Body => ({ metadata, ...rest });
     const before = ok('GET', `${events}/event-test`);
-    ok('PATCH', `${events}/event-test`, { note: 'This is a test event - patched' }, strategic);
-    expect(own(ok('GET', `${events}/event-test`))).toEqual({ ...own(before), note: 'This is a test event - patched' });
+    const repeated = { series: { count: 2, lastObservedTime: '2017-09-19T13:49:11.000000Z' } };
+    ok('PATCH', `${events}/event-test`, repeated, strategic);
+    expect(own(ok('GET', `${events}/event-test`))).toEqual({ ...own(before), ...repeated });
     const series = {
       ...own(before),
-      note: 'This is a test event - patched',
       series: { count: 100, lastObservedTime: '2017-09-19T13:49:16.000000Z' },
     };
     ok('PUT', `${events}/event-test`, series);
