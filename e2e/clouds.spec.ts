@@ -3,7 +3,8 @@ import { expect, onlyOn, test } from './page.ts';
 
 onlyOn('desktop-en');
 
-const service = `{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {type: LoadBalancer, selector: {app: web}, ports: [{port: 80}]}}`;
+const service = `{apiVersion: v1, kind: Service, metadata: {name: web},
+  spec: {type: LoadBalancer, selector: {app: web}, ports: [{port: 80}]}}`;
 const policy = '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {}}}';
 
 test('a cloud hides its masters, builds a load balancer, and says that it ignores policies', async ({ terrarium }) => {

@@ -3,6 +3,7 @@ import type { FieldError } from '../contract.ts';
 import type { CronJob, CronJobSpec } from '../generated/batch-v1.ts';
 import { columns, declareKind, fill } from '../kind.ts';
 import { translateTimestampSince } from '../meta/time.ts';
+import { zoneOffsetMs } from '../meta/time-zone.ts';
 import { defaultTemplate } from '../core/pod-defaults.ts';
 import { age, containerCells, none } from '../printing/cells.ts';
 import { checkNonNegative, invalid, notSupported, required, type FieldErrors } from '../validation/field-error.ts';
@@ -88,5 +89,5 @@ export const cronJobKind = declareKind<CronJob>({
 function timeZoneProblem(zone: string): string | undefined {
   if (zone === '') return 'timeZone must be nil or non-empty string';
   if (zone.toLowerCase() === 'local') return 'timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones';
-  return /^[A-Za-z_]+(\/[A-Za-z0-9_+-]+)*$/.test(zone) ? undefined : `unknown time zone ${zone}`;
+  return zoneOffsetMs(zone, 0) === undefined ? `unknown time zone ${zone}` : undefined;
 }

@@ -47,7 +47,7 @@ export function startCronJobController(context: ControllerContext): void {
     if (cron.spec.suspend === true) return yield* write(cron, status);
     const nowMs = context.wallMs();
     const due = mostRecentDue(cron, schedule, nowMs);
-    const next = nextTime(schedule, nowMs);
+    const next = nextTime(schedule, nowMs, cron.spec.timeZone);
     if (next !== undefined) queue.addAfter(key, next - nowMs + slackMs);
     if (due === undefined) return yield* write(cron, status);
     const deadline = cron.spec.startingDeadlineSeconds;
@@ -81,7 +81,11 @@ export function startCronJobController(context: ControllerContext): void {
     if (deadline !== undefined) fromMs = Math.max(fromMs, nowMs - deadline * 1000);
     let found: number | undefined;
     // Times that were missed are not made up for: only the latest counts.
-    for (let at = nextTime(schedule, fromMs), steps = 0; at !== undefined && at <= nowMs; at = nextTime(schedule, at), steps++) {
+    for (
+      let at = nextTime(schedule, fromMs, cron.spec.timeZone), steps = 0;
+      at !== undefined && at <= nowMs;
+      at = nextTime(schedule, at, cron.spec.timeZone), steps++
+    ) {
       found = at;
       if (steps === 100)
         recorder.event(

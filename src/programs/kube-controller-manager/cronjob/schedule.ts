@@ -1,5 +1,6 @@
-// Cron expressions: the five fields of robfig/cron, and when they come due next. Times are UTC.
+// Cron expressions: the five fields of robfig/cron, and when they come due next.
 import { civilTime, fromCivil, parseDuration } from '../../../api/meta/time.ts';
+import { zoneOffsetMs } from '../../../api/meta/time-zone.ts';
 
 interface Schedule {
   readonly minutes: ReadonlySet<number>;
@@ -90,24 +91,19 @@ function parseField(
   return values;
 }
 
-/** The first time after `afterMs`; undefined when there is none within five years. */
-export function nextTime(schedule: Schedule, afterMs: number): number | undefined {
+/** The first time after `afterMs` at which the clocks of `zone` match; undefined when there is none within five years. */
+export function nextTime(schedule: Schedule, afterMs: number, zone = 'UTC'): number | undefined {
   if (schedule.everyMs !== undefined) return Math.floor(afterMs / 1000) * 1000 + schedule.everyMs;
   let at = (Math.floor(afterMs / minuteMs) + 1) * minuteMs;
   const limit = afterMs + 5 * 366 * dayMs;
   while (at < limit) {
-    const civil = civilTime(at);
-    const midnight = fromCivil(civil.year, civil.month, civil.day);
-    if (!schedule.months.has(civil.month) || !dayMatches(schedule, civil.day, weekdayOf(midnight))) {
-      at = midnight + dayMs;
-      continue;
-    }
-    if (!schedule.hours.has(civil.hour)) {
-      at = midnight + (civil.hour + 1) * 60 * minuteMs;
-      continue;
-    }
-    if (schedule.minutes.has(civil.minute)) return at;
-    at += minuteMs;
+    const { year, month, day, hour, minute } = civilTime(at + (zoneOffsetMs(zone, at) ?? 0));
+    const isDay = schedule.months.has(month) && dayMatches(schedule, day, weekdayOf(fromCivil(year, month, day)));
+    // A day may have only 23 hours, so its last one is a step of its own.
+    if (!isDay) at += (Math.max(1, 23 - hour) * 60 - minute) * minuteMs;
+    else if (!schedule.hours.has(hour)) at += (60 - minute) * minuteMs;
+    else if (schedule.minutes.has(minute)) return at;
+    else at += minuteMs;
   }
   return undefined;
 }

@@ -1,0 +1,40 @@
+// Named time zones, each by its present rule. Intl is not used, because its tables differ between engines.
+import { zonesByRule } from '../vendor/time-zones.ts';
+import { memoize } from './memoize.ts';
+import { civilTime, fromCivil } from './time.ts';
+
+const hourMs = 3_600_000;
+const dayMs = 24 * hourMs;
+
+const ruleOf = memoize((zone: string) => Object.entries(zonesByRule).find(([, zones]) => zones.split(/\s+/).includes(zone))?.[0]);
+
+/** `-9`, `3:30` */
+function readHours(text: string): number {
+  const [hours = 0, minutes = 0] = text.replace('-', '').split(':').map(Number);
+  return (text.startsWith('-') ? -1 : 1) * (hours * hourMs + minutes * 60_000);
+}
+
+/** The local time of a change such as `M3.5.0/2`: in March, on the fifth (last) Sunday, at 2 o'clock. */
+function changeMs(change: string, year: number): number {
+  const [date = '', time = '2'] = change.slice(1).split('/');
+  const [month = 1, week = 1, weekday = 0] = date.split('.').map(Number);
+  const firstMs = fromCivil(year, month, 1);
+  // 1970-01-01 was a Thursday.
+  const day = ((weekday - ((firstMs / dayMs + 4) % 7) + 7) % 7) + (week - 1) * 7;
+  const isBeyond = civilTime(firstMs + day * dayMs).month !== month;
+  return firstMs + (isBeyond ? day - 7 : day) * dayMs + readHours(time);
+}
+
+/** How far the clocks of a zone (`Asia/Seoul`) are ahead of UTC at `wallMs`, in milliseconds. Undefined for an unknown zone. */
+export function zoneOffsetMs(zone: string, wallMs: number): number | undefined {
+  const [standard, summer = '', start, end = ''] = ruleOf(zone)?.split(',') ?? [];
+  if (standard === undefined) return undefined;
+  // POSIX counts the hours westwards.
+  const standardMs = 0 - readHours(standard);
+  if (start === undefined) return standardMs;
+  const summerMs = summer === '' ? standardMs + hourMs : 0 - readHours(summer);
+  const { year } = civilTime(wallMs);
+  const [startMs, endMs] = [changeMs(start, year) - standardMs, changeMs(end, year) - summerMs];
+  const isSummer = startMs < endMs ? wallMs >= startMs && wallMs < endMs : wallMs >= startMs || wallMs < endMs;
+  return isSummer ? summerMs : standardMs;
+}

@@ -1,0 +1,16 @@
+// When a schedule is due next, in its time zone.
+import { expect, test } from 'vitest';
+import { nextTime, parseSchedule } from './schedule.ts';
+
+test.each([
+  ['UTC', '0 9 * * *', '2026-01-01T01:00Z', '2026-01-01T09:00Z'],
+  ['Asia/Seoul', '0 9 * * *', '2026-01-01T01:00Z', '2026-01-02T00:00Z'],
+  ['Asia/Seoul', '0 0 * * mon', '2026-01-01T00:00Z', '2026-01-04T15:00Z'],
+  ['Asia/Kolkata', '0 * * * *', '2026-01-01T00:00Z', '2026-01-01T00:30Z'],
+  ['Europe/Berlin', '0 0 * * mon', '2026-03-28T12:00Z', '2026-03-29T22:00Z'],
+  // On that day the clocks jump from two to three.
+  ['Europe/Berlin', '30 2 * * *', '2026-03-28T12:00Z', '2026-03-30T00:30Z'],
+])('in %s, "%s" after %s is due at %s', (zone, text, after, due) => {
+  const schedule = parseSchedule(text) as NonNullable<ReturnType<typeof parseSchedule>>;
+  expect(nextTime(schedule, Date.parse(after), zone)).toBe(Date.parse(due));
+});
