@@ -1,5 +1,5 @@
 // The simple paths that definitions use (`.spec.replicas`, `.metadata.labels['a.b']`) and the JSONPath subset of printer columns (filters,
-// indexes).
+// indexes, slices).
 import type { Json } from '../meta/object.ts';
 import { isList, isObject, own } from './schema-node.ts';
 
@@ -43,6 +43,7 @@ export function withValueAt(object: Json, path: readonly string[], value: Json):
 type Step =
   | { readonly kind: 'field'; readonly name: string }
   | { readonly kind: 'index'; readonly index: number }
+  | { readonly kind: 'slice'; readonly start: number; readonly end: number | undefined }
   | { readonly kind: 'all' }
   | { readonly kind: 'filter'; readonly path: readonly string[]; readonly operator: string | undefined; readonly value: Json };
 
@@ -62,10 +63,12 @@ export function parseJsonPath(path: string): readonly Step[] | string {
 
 function readSteps(path: string): readonly Step[] | string {
   const steps: Step[] = [];
-  let rest = path;
+  // A dot before a bracket means nothing: `.conditions.[0]`.
+  let rest = path.replace(/(?<!\\)\.\[/g, '[');
   while (rest !== '' && rest !== '.') {
     const field = /^\.((?:\\.|[^.[\]\\ ])+)|^\['((?:[^'\\]|\\.)*)'\]|^\["((?:[^"\\]|\\.)*)"\]/.exec(rest);
     const index = /^\[(-?\d+)\]/.exec(rest);
+    const slice = /^\[(-?\d+)?:(-?\d+)?\]/.exec(rest);
     const all = /^\[\*?:?\]|^\.\*/.exec(rest);
     const filter =
       /^\[\?\(\s*@((?:\.(?:\\.|[^.[\]\s=!<>()\\])+)+)\s*(?:(==|!=|<=|>=|<|>)\s*("[^"]*"|'[^']*'|-?\d+(?:\.\d+)?|true|false)\s*)?\)\]/.exec(
@@ -80,6 +83,9 @@ function readSteps(path: string): readonly Step[] | string {
     } else if (index !== null) {
       steps.push({ kind: 'index', index: Number(index[1]) });
       rest = rest.slice(index[0].length);
+    } else if (slice !== null) {
+      steps.push({ kind: 'slice', start: Number(slice[1] ?? 0), end: slice[2] === undefined ? undefined : Number(slice[2]) });
+      rest = rest.slice(slice[0].length);
     } else if (filter !== null) {
       const literal = filter[3];
       steps.push({
@@ -121,6 +127,8 @@ function next(value: Json, step: Step): readonly Json[] {
       const found = isList(value) ? value.at(step.index) : undefined;
       return found === undefined ? [] : [found];
     }
+    case 'slice':
+      return isList(value) ? value.slice(step.start, step.end) : [];
     case 'all':
       if (isList(value)) return value;
       return isObject(value) ? Object.values(value) : [];

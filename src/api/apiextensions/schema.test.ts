@@ -385,6 +385,8 @@ describe('paths', () => {
     expect(find('.conditions[?(@.type=="Ready")].status', status)).toEqual(['True']);
     expect(find('.conditions[*].type', status)).toEqual(['Ready', 'Old']);
     expect(find('.conditions[-1].type', status)).toEqual(['Old']);
+    expect(find('.conditions[-1:].type', status)).toEqual(['Old']);
+    expect(find('.conditions.[:1].type', status)).toEqual(['Ready']);
     expect(find('.conditions[?(@.n>2)].type', status)).toEqual(['Ready']);
     expect(find('.metadata.annotations.example\\.com/x', { metadata: { annotations: { 'example.com/x': 'y' } } })).toEqual(['y']);
     expect(find('.conditions[', status)).toBe('unterminated array');

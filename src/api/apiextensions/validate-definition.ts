@@ -12,7 +12,7 @@ import { sameJson } from '../meta/equality.ts';
 import type { FieldError } from '../contract.ts';
 import { forbidden, invalid, invalidStruct, notSupported, required, type FieldErrors } from '../validation/field-error.ts';
 import { isKnownFormat } from './formats.ts';
-import { parseFieldPath, parseJsonPath } from './field-path.ts';
+import { parseFieldPath } from './field-path.ts';
 import { validateSchema } from './validate-schema.ts';
 import { validateWebhookClient } from '../validation/webhook-client.ts';
 
@@ -194,12 +194,9 @@ function validateColumn(column: CustomResourceColumnDefinition, path: string, er
   if (column.format !== undefined && column.format !== '' && !columnFormats.includes(column.format))
     errors.push(invalid(`${path}.format`, column.format, `must be one of ${columnFormats.join(',')}`));
   if (!column.jsonPath) errors.push(required(`${path}.JSONPath`));
-  else {
-    const steps = parseJsonPath(column.jsonPath);
-    if (!column.jsonPath.startsWith('.'))
-      errors.push(invalid(`${path}.JSONPath`, column.jsonPath, 'must be a simple json path starting with .'));
-    else if (typeof steps === 'string') errors.push(invalid(`${path}.JSONPath`, column.jsonPath, `invalid JSON path: ${steps}`));
-  }
+  // Kubernetes checks no more than the first character of the path.
+  else if (!column.jsonPath.startsWith('.'))
+    errors.push(invalid(`${path}.JSONPath`, column.jsonPath, 'must be a simple json path starting with .'));
 }
 
 function validateScale(scale: CustomResourceSubresourceScale, path: string, errors: FieldErrors): void {
