@@ -26,14 +26,14 @@ export const addons: readonly KnownImage[] = [
     programs: ['nginx-ingress-controller', 'wait-shutdown'],
     wrapped: true,
   },
-  {
-    repository: 'registry.k8s.io/ingress-nginx/kube-webhook-certgen',
-    tags: { versions: '1.0..1.6 20220916..20231226', flavours: ['.*'], withoutLatest: true },
+  ...['registry.k8s.io/ingress-nginx', 'docker.io/jettech', 'ghcr.io/jkroepke'].map((owner): KnownImage => ({
+    repository: `${owner}/kube-webhook-certgen`,
+    tags: { versions: '1.0..1.8 20220916..20231226', flavours: ['.*'], withoutLatest: true },
     megabytes: 22,
     user: 65532,
     program: 'kube-webhook-certgen',
     programs: ['kube-webhook-certgen'],
-  },
+  })),
   ...['controller', 'speaker'].map((name): KnownImage => ({
     repository: `quay.io/metallb/${name}`,
     tags: { versions: '0.8..0.16', names: 'main', withoutLatest: true },

@@ -33,6 +33,8 @@ describe('images', () => {
     'registry.k8s.io/sig-storage/hostpathplugin:v1.17.0',
     'registry.k8s.io/e2e-test-images/volume/nfs:1.6.0',
     'cassandra:4.1',
+    'registry.k8s.io/defaultbackend-amd64:1.5',
+    'registry.k8s.io/scheduler-plugins/controller:v0.32.7',
     'registry.k8s.io/sig-storage/csi-provisioner:v5.0.1',
     'quay.io/argoproj/argocd:v2.12.0',
     'weaveworksdemos/carts:0.4.8',

@@ -33,14 +33,23 @@ const otherOfficialNames = new Set(
   websphere-liberty xwiki yourls znc`.split(/\s+/),
 );
 
-/** Projects with a folder of their own at Kubernetes' registry, and single images at its top. */
+/** Projects with a folder of their own at Kubernetes' registry. */
 const kubernetesFolders = new Set(
   `addon-manager agent-sandbox artifact-promoter autoscaling bom boskos build-image capi-ipam-ic capi-openstack
   capi-operator cloud-controller-manager cloud-provider-gcp cloud-provider-ibm cloud-provider-kind cloud-provider-vsphere
   cluster-api cluster-api-aws cluster-api-azure cluster-api-gcp cluster-api-helm cpa csi-secrets-store descheduler dns
   dra-driver-cpu dra-example-driver etcd-manager etcdadm external-dns gateway-api gateway-api-inference-extension git-sync
   ingress-nginx jobset kas-network-proxy kops kube-state-metrics kueue lws metrics-server nfd node-problem-detector
-  prometheus-adapter provider-aws provider-os sig-storage security-profiles-operator kustomize kwok networking`.split(/\s+/),
+  prometheus-adapter provider-aws provider-os sig-storage security-profiles-operator kustomize kwok networking agentic-net
+  capi-ibmcloud cloud-pv-vsphere cluster-api-do csi-vsphere dra-driver-nvidia gmsa-webhook headlamp kro kubebuilder minikube
+  multitenancy node-readiness-controller scheduler-plugins scheduler-simulator secrets-store-sync storage-migrator`.split(/\s+/),
+);
+
+/** Images from before the registry had folders, which older add-ons and tutorials still name. */
+const kubernetesTopImages = new Set(
+  `addon-resizer cadvisor cassandra cluster-proportional-autoscaler-amd64 defaultbackend defaultbackend-amd64 elasticsearch
+  fluentd-elasticsearch fluentd-gcp heapster-amd64 k8s-dns-node-cache kube-registry-proxy kubernetes-dashboard-amd64
+  metrics-server-amd64 node-problem-detector volume-nfs`.split(/\s+/),
 );
 
 /** Images of Kubernetes' own tests that have no program in `catalog.ts`. */
@@ -67,6 +76,7 @@ export function findExistence(name: string, tag: string | undefined): Existence 
   const [host = '', first = '', ...rest] = repository.split('/');
   if (host === 'docker.io' && first === 'library') return otherOfficialNames.has(rest.join('/')) ? 'unknown' : 'no such repository';
   if (host === 'registry.k8s.io' && first === 'e2e-test-images' && otherTestImages.has(rest.join('/'))) return 'unknown';
+  if (host === 'registry.k8s.io' && rest.length === 0 && kubernetesTopImages.has(first)) return 'unknown';
   // Tutorials and tests choose such a name when they want a pull to fail.
   if (/non-?exist|not-?exist/.test(repository)) return 'no such repository';
   if (host === 'registry.k8s.io')
