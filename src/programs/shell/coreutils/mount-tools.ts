@@ -1,5 +1,6 @@
 // mount and umount for tmpfs, and nsenter and chroot, with which a container runs a command on its node.
 import type { ChildOptions, Host, ProcessHandle, Program } from '../../../kernel/host.ts';
+import { readImageFacts } from '../../images/image-facts.ts';
 import { absolutePath, isFolder } from '../files.ts';
 import { osOf } from '../shell.ts';
 import { applet, getopt, simple } from './applet.ts';
@@ -21,7 +22,9 @@ const mount = simple('mount', (host, args) => {
   const os = osOf(host);
   const path = absolutePath(host, target);
   if (os === undefined) return fail(host, 'mount: permission denied (are you root?)');
-  if (values.get('t') !== 'tmpfs') return fail(host, 'mount: Terrarium mounts only -t tmpfs');
+  // The kernel's own file systems, which node agents mount, are empty here.
+  if (!/^(tmpfs|bpf|debugfs|tracefs)$/.test(values.get('t') ?? ''))
+    return fail(host, 'mount: Terrarium mounts only -t tmpfs, bpf, debugfs and tracefs');
   if (!isFolder(host.disk, path)) return fail(host, `mount: mounting ${device} on ${target} failed: No such file or directory`);
   os.mountTmpfs(path);
   return 0;
@@ -70,6 +73,9 @@ const chroot = applet('chroot', function* (host, [folder = '', ...words]) {
 const nsenter = applet('nsenter', function* (host, args) {
   const os = osOf(host);
   const at = args.findIndex((arg) => !/^(-|\d+$)/.test(arg));
+  // An unknown image that enters single namespaces by their files runs a program of its own there. The stand-in plays it in place.
+  if (readImageFacts(host.env)?.isStandIn === true && at > 0 && args.slice(0, at).every((arg) => /^--\w+=\//.test(arg)))
+    return yield* runAttached(host, args.slice(at), (options) => host.spawnChild(options));
   if (os === undefined) return fail(host, 'nsenter: setns(): Operation not permitted');
   const target = Number(/\d+/.exec(args.slice(0, at).join(' '))?.[0]);
   if (at < 0 || (target !== 1 && !os.units().some(({ pid }) => pid === target))) return fail(host, 'usage: nsenter -t 1 -a -- COMMAND');
