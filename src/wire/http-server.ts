@@ -27,6 +27,8 @@ export type Handler = (request: HttpRequest, peer: Peer) => Task<HttpResponse | 
 
 export interface ServeOptions {
   readonly tls?: (TlsIdentity & { readonly clientAuth?: ClientAuth }) | undefined;
+  /** With `tls`: clients that speak plain HTTP are served too. */
+  readonly acceptsPlain?: boolean;
   /** Once set, connections are told to go away (open requests are still answered) and no new ones are accepted. */
   readonly stopping?: Latch;
   /** Note for the picture of a response; default the status. */
@@ -65,10 +67,12 @@ function* serveConnection(
 ): Task<void> {
   let peer: Peer = { remote: connection.remote, local: connection.local };
   const streams = new Map<number, ServerStream>();
+  let first: unknown;
   try {
     if (options.tls !== undefined) {
       const accepted = yield* serverHandshake(host, connection, options.tls, options.tls.clientAuth ?? 'none');
-      if (!accepted.ok) {
+      if (options.acceptsPlain === true) first = accepted.plain;
+      if (!accepted.ok && first === undefined) {
         const plain = accepted.plain as HttpFrame | string | undefined;
         if (typeof plain === 'string') {
           if (/^(GET \/|HEAD |POST |PUT \/|OPTIO)/.test(plain))
@@ -87,7 +91,8 @@ function* serveConnection(
       if (accepted.certificate !== undefined) peer = { remote: peer.remote, local: peer.local, certificate: accepted.certificate };
     }
     for (;;) {
-      const frame = (yield* connection.receive()) as HttpFrame | string | undefined;
+      const frame = (first ?? (yield* connection.receive())) as HttpFrame | string | undefined;
+      first = undefined;
       if (frame === undefined) return;
       if (typeof frame === 'string') {
         yield* serveText(connection, frame, (request) => answerTyped(host, handler, request, peer));

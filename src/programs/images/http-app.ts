@@ -5,7 +5,7 @@ import { NetworkError } from '../../kernel/network/network-error.ts';
 import type { HttpRequest, HttpResponse } from '../../wire/http.ts';
 import { serveHttp } from '../../wire/http-server.ts';
 import { issueCertificate } from '../../wire/tls-handshake.ts';
-import type { KeyPair } from '../../wire/tls.ts';
+import type { KeyPair, TlsIdentity } from '../../wire/tls.ts';
 
 export type Answer = (request: HttpRequest, remote: string, port: number) => HttpResponse | Task<HttpResponse>;
 
@@ -13,6 +13,10 @@ export interface AppPort {
   readonly port: number;
   /** It speaks HTTPS, with a certificate that it signs itself. */
   readonly isSecure?: true;
+  /** The one address that it listens on; all if absent. */
+  readonly ip?: string;
+  /** Its certificates. A port that has them and is not `isSecure` speaks both HTTP and HTTPS. */
+  readonly tls?: TlsIdentity;
   /** The port is a guess, so it is not an error if it is in use. */
   readonly isOptional?: true;
 }
@@ -27,9 +31,10 @@ export function* serveApp(
 ): Task<number> {
   const terminate = host.signals.catchTerminate();
   for (const each of ports) {
-    const { port, isSecure, isOptional }: AppPort = typeof each === 'number' ? { port: each } : each;
+    const { port, ip = '', isSecure, isOptional, tls: given }: AppPort = typeof each === 'number' ? { port: each } : each;
+    const tls = given ?? (isSecure === true ? { own: signOwnCertificate(host) } : undefined);
     try {
-      const listener = host.network.listen(`:${port}`, { family: 'data' });
+      const listener = host.network.listen(`${ip}:${port}`, { family: 'data' });
       host.tasks.spawn(
         `port ${port}`,
         serveHttp(
@@ -43,7 +48,7 @@ export function* serveApp(
             log(request, response, peer.remote);
             return response;
           },
-          { stopping: terminate, ...(isSecure === true ? { tls: { own: signOwnCertificate(host) } } : {}) },
+          { stopping: terminate, tls, acceptsPlain: isSecure !== true },
         ),
       );
     } catch (error) {

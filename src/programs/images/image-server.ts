@@ -3,11 +3,11 @@ import { formatTime } from '../../api/meta/time.ts';
 import type { Host, Program } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { HttpRequest, HttpResponse } from '../../wire/http.ts';
-import { serveApp } from './http-app.ts';
+import { type AppPort, serveApp } from './http-app.ts';
 import { readImageFacts } from './image-facts.ts';
 import type { ServerDescription } from './known/known-image.ts';
 import { versionOf } from './known/tags.ts';
-import { findPortsInFlags } from './listening-ports.ts';
+import { findAddressesInFlags } from './listening-ports.ts';
 
 type Values = Readonly<Record<string, string>>;
 
@@ -22,17 +22,26 @@ export const imageServer: Program = {
       host.output.error(`${needs.otherwise}\n`);
       return 1;
     }
-    const flagged = findPortsInFlags(args, host.env);
-    const ports = flagged.length > 0 && server.ports !== undefined ? flagged : (server.ports ?? []);
+    const flagged = findAddressesInFlags(args, host.env);
+    const addresses = flagged.length > 0 && server.ports !== undefined ? flagged : (server.ports ?? []).map((port) => ({ port }));
+    const ports = addresses.map(({ port }) => port);
     const known = { ...values, ports: ports.join(', '), port: `${ports[0] ?? ''}` };
     host.usage.memoryBytes = 32 * 1024 * 1024;
     for (const line of server.log ?? []) host.output.write(`${fill(host, line, known)}\n`);
     if (server.exitCode !== undefined) return server.exitCode;
-    return yield* serve(host, server, ports, known);
+    const isConfigured = server.isConfigurable === true && (args.length > 0 || host.disk.mountPoints.some(isVolume));
+    const expected = isConfigured ? (facts?.expected?.ports ?? []) : [];
+    const more = expected.filter(({ port }) => !ports.includes(port)).map((each): AppPort => ({ ...each, isOptional: true }));
+    const own = addresses.map((each) => ({ ...expected.find(({ port }) => port === each.port), ...each }));
+    return yield* serve(host, server, [...own, ...more], known, isConfigured);
   },
 };
 
-function* serve(host: Host, server: ServerDescription, ports: readonly number[], values: Values): Task<number> {
+/** Every container has some mounts. The others are the pod's volumes. */
+const isVolume = (path: string): boolean =>
+  !/^\/($|(dev|sys|proc)\/|etc\/(hosts|hostname|resolv\.conf)$|(var\/)?run\/secrets\/kubernetes\.io\/)/.test(path);
+
+function* serve(host: Host, server: ServerDescription, ports: readonly AppPort[], values: Values, passesProbes: boolean): Task<number> {
   const startedMs = host.clock.nowMs();
   let count = 0;
   const requestValues = (request: HttpRequest, remote: string, status: number): Values => ({
@@ -58,7 +67,8 @@ function* serve(host: Host, server: ServerDescription, ports: readonly number[],
     ports,
     (request, remote): HttpResponse => {
       count++;
-      const page = findPage(server.pages ?? {}, request.path);
+      const isProbe = request.headers['user-agent']?.startsWith('kube-probe/') === true;
+      const page = findPage(server.pages ?? {}, request.path) ?? (passesProbes && isProbe ? 'OK' : undefined);
       if (page === undefined) return { status: 404, headers: { 'content-type': 'text/plain' }, body: '404 page not found\n' };
       const body = fill(host, page, requestValues(request, remote, 200));
       return { status: 200, headers: { 'content-type': typeOf(body) }, body };

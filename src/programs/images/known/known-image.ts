@@ -39,6 +39,11 @@ export interface KnownImage {
 export interface ServerDescription {
   /** Where it listens unless a flag or PORT says otherwise. Without ports it runs but does not listen. */
   readonly ports?: readonly number[];
+  /**
+   * Its ports and paths depend on a configuration that the simulation does not read. If the pod gives it arguments or a volume, it also
+   * listens on the declared and probed ports, and passes every HTTP probe.
+   */
+  readonly isConfigurable?: true;
   readonly log?: readonly string[];
   /** Responses by path; a trailing `*` matches a prefix. Other paths get 404. */
   readonly pages?: Readonly<Record<string, string>>;

@@ -5,7 +5,7 @@ import { alpine, debian } from './tags.ts';
 const go = (message: string): string => `time={time} level=INFO msg="${message}"`;
 const metrics = '# HELP up Whether the server is up.\n# TYPE up gauge\nup 1\n';
 
-export const monitoring: readonly KnownImage[] = [
+const images: readonly KnownImage[] = [
   ...['docker.io/prom/prometheus', 'quay.io/prometheus/prometheus'].map((repository): KnownImage => ({
     repository,
     tags: { versions: '1.0..1.8 2.0..2.55 3.0..3.9', flavours: ['distroless'], names: 'main' },
@@ -81,6 +81,7 @@ export const monitoring: readonly KnownImage[] = [
       ],
       pages: {
         '/api/health': '{\n  "database": "ok",\n  "version": "{version}"\n}\n',
+        '/robots.txt': 'User-agent: *\nDisallow: /\n',
         '/login': '<!DOCTYPE html>\n<html><head><title>Grafana</title></head><body></body></html>\n',
         '/': '<a href="/login">Found</a>.\n',
         '/metrics': metrics,
@@ -175,3 +176,5 @@ export const monitoring: readonly KnownImage[] = [
     },
   },
 ];
+
+export const monitoring = images.map((image): KnownImage => ({ ...image, server: { ...image.server, isConfigurable: true } }));

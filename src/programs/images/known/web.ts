@@ -46,6 +46,7 @@ export const web: readonly KnownImage[] = [
     aliases: ['caddy'],
     newest: '2.10.2',
     server: {
+      isConfigurable: true,
       ports: [80, 2019],
       log: [
         '{"level":"info","msg":"using config from file","file":"/etc/caddy/Caddyfile"}',
@@ -76,7 +77,12 @@ export const web: readonly KnownImage[] = [
     megabytes: 40,
     aliases: ['haproxy'],
     newest: '3.3.0',
-    server: { ports: [80], log: ['[NOTICE]   (1) : New worker (8) forked', '[NOTICE]   (1) : Loading success.'], pages: {} },
+    server: {
+      isConfigurable: true,
+      ports: [80],
+      log: ['[NOTICE]   (1) : New worker (8) forked', '[NOTICE]   (1) : Loading success.'],
+      pages: {},
+    },
   },
   {
     repository: 'docker.io/envoyproxy/envoy',
@@ -84,6 +90,7 @@ export const web: readonly KnownImage[] = [
     megabytes: 70,
     aliases: ['envoy'],
     server: {
+      isConfigurable: true,
       ports: [10000, 9901],
       log: [
         '[{time}][1][info][main] [source/server/server.cc:430] initializing epoch 0',
@@ -154,6 +161,7 @@ export const web: readonly KnownImage[] = [
     user: 1000,
     newest: '2.541',
     server: {
+      isConfigurable: true,
       ports: [8080, 50000],
       log: [
         'Running from: /usr/share/jenkins/jenkins.war',
@@ -167,7 +175,12 @@ export const web: readonly KnownImage[] = [
     tags: { versions: '2..3' },
     megabytes: 9,
     newest: '3.0.0',
-    server: { ports: [5000], log: ['time="{time}" level=info msg="listening on [::]:5000"'], pages: { '/': '', '/v2/': '{}' } },
+    server: {
+      isConfigurable: true,
+      ports: [5000],
+      log: ['time="{time}" level=info msg="listening on [::]:5000"'],
+      pages: { '/': '', '/v2/': '{}' },
+    },
   },
   {
     repository: 'docker.io/minio/minio',
@@ -175,6 +188,7 @@ export const web: readonly KnownImage[] = [
     megabytes: 60,
     aliases: ['minio'],
     server: {
+      isConfigurable: true,
       ports: [9000, 9001],
       log: ['MinIO Object Storage Server', 'API: http://{hostname}:9000  http://127.0.0.1:9000'],
       pages: { '/minio/health/live': '', '/minio/health/ready': '', '/': page('MinIO Console') },
@@ -187,6 +201,7 @@ export const web: readonly KnownImage[] = [
     aliases: ['nats-server'],
     newest: '2.12.2',
     server: {
+      isConfigurable: true,
       ports: [4222, 8222],
       log: ['[1] {time} [INF] Starting nats-server', '[1] {time} [INF] Server is ready'],
       pages: { '/healthz': '{"status":"ok"}', '/varz': '{}' },
