@@ -3,7 +3,7 @@ import type { ContainerConfig } from '../../wire/cri.ts';
 import { standIn } from '../images/image-content.ts';
 import { findImageProgram } from '../images/image-facts.ts';
 import type { StoredImage } from './image-store.ts';
-import { addInterpreter, type ContainerFiles } from './script-command.ts';
+import { addInterpreter, type ContainerFiles, readFile, unknownBinary } from './script-command.ts';
 
 export type CommandDecision =
   { readonly program: string; readonly args: readonly string[]; readonly argv0?: string } | { readonly problem: string };
@@ -24,7 +24,8 @@ export function decideCommand(
   const words = files === undefined ? [...command, ...args] : addInterpreter(files, [...command, ...args]);
   if ('problem' in words) return words;
   const [first = '', ...rest] = skipWrappers(image, words);
-  const program = findProgram(image, first, exists);
+  const isCopied = files !== undefined && first.includes('/') && readFile(files, first).text === unknownBinary;
+  const program = findProgram(image, first, exists) ?? (isCopied ? standIn : undefined);
   return program === undefined ? { problem: notFound(first) } : { program, args: rest, argv0: first };
 }
 

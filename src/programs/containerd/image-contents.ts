@@ -6,7 +6,7 @@ import { standIn, standInUser } from '../images/image-content.ts';
 import type { ImageFacts } from '../images/image-facts.ts';
 import type { CommandDecision } from './command.ts';
 import type { StoredImage } from './image-store.ts';
-import { type ContainerFiles, readFile } from './script-command.ts';
+import { type ContainerFiles, readFile, unknownBinary } from './script-command.ts';
 import { parseAccounts } from '../images/accounts.ts';
 
 export function imageUserOf(image: StoredImage, config: ContainerConfig): { readonly imageUser?: number } {
@@ -29,7 +29,8 @@ export function computeImageFacts(
   command: CommandDecision,
 ): { readonly imageFacts?: ImageFacts } {
   const { programs, server, isStandIn, exposedPorts } = image;
-  if (programs === undefined && server === undefined && isStandIn !== true) return {};
+  if (programs === undefined && server === undefined && isStandIn !== true && !('program' in command && command.program === standIn))
+    return {};
   const words = 'problem' in command ? [] : [command.argv0 ?? command.program, ...command.args];
   return {
     imageFacts: {
@@ -43,11 +44,12 @@ export function computeImageFacts(
 const nameOf = (word: string): string => word.slice(word.lastIndexOf('/') + 1);
 
 /**
- * The long-running programs in a container's command: the program itself, or a script's last and background commands. `readScript` reads a
- * script file.
+ * The long-running programs in a container's command: the program itself, or a script's last, background and `exec` commands.
+ * `readScript` reads a script file.
  */
 export function findServers(words: readonly string[], readScript: (path: string) => string | undefined): readonly string[] {
   const [first = standIn, ...rest] = words;
+  if (nameOf(first) === 'env') return findServers(rest.slice(rest.findIndex((word) => !/^-|^\w+=/.test(word))), readScript);
   if (!['sh', 'bash', 'ash'].includes(nameOf(first))) return [nameOf(first)];
   const at = rest.findIndex((word, index) => !/^[-+]/.test(word) && !/^[-+][a-z]*o$/.test(rest[index - 1] ?? ''));
   if (at < 0) return [];
@@ -63,19 +65,19 @@ function serversOfScript(script: string): readonly string[] {
     .replace(/\\\n/g, ' ')
     .replace(/^\s*#.*$/gm, '')
     .split(/(&&|\|\||[;&|\n])/);
-  const commands: { readonly name: string; readonly isInBackground: boolean }[] = [];
+  const commands: { readonly name: string; readonly goesOn: boolean }[] = [];
   for (let at = 0; at < parts.length; at += 2) {
     const words = (parts[at] as string).trim().split(/\s+/);
-    const name = words.find((word) => !/^(exec|nohup|then|do|else|time|\w+=.*)$/.test(word)) ?? '';
-    if (name !== '') commands.push({ name: nameOf(name), isInBackground: parts[at + 1] === '&' });
+    const name = words.find((word) => !/^(exec|env|nohup|then|do|else|time|\w+=.*)$/.test(word)) ?? '';
+    if (name !== '' && name !== 'fi') commands.push({ name: nameOf(name), goesOn: parts[at + 1] === '&' || words.includes('exec') });
   }
-  return commands.filter(({ isInBackground }, at) => isInBackground || at === commands.length - 1).map(({ name }) => name);
+  return commands.filter(({ goesOn }, at) => goesOn || at === commands.length - 1).map(({ name }) => name);
 }
 
 /** Creates the files that the command copies out of the image. */
 export function unpackNamedFiles(disk: Disk, root: string, { command, args, mounts }: ContainerConfig): void {
   const isMounted = (path: string): boolean => mounts.some(({ containerPath }) => path.startsWith(containerPath));
-  for (const path of findCopiedFiles([...command, ...args])) if (!isMounted(path)) disk.write(root + path, '\u007fELF\n');
+  for (const path of findCopiedFiles([...command, ...args])) if (!isMounted(path)) disk.write(root + path, unknownBinary);
 }
 
 /** `cp -f /plugin /opt/cni/bin/` -> `/plugin`, also within a shell's script. */

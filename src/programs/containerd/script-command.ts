@@ -12,6 +12,9 @@ export interface ContainerFiles {
   readonly root?: string;
 }
 
+/** The text of a file that a container copied out of an unknown image. */
+export const unknownBinary = '\u007fELF\n';
+
 /** A file's text and, if it was given one, its mode. */
 export function readFile({ disk, mounts, imageFiles, workingDir = '', root }: ContainerFiles, word: string) {
   const path = word.startsWith('/') ? word : `${workingDir.replace(/\/$/, '')}/${word.replace(/^\.\//, '')}`;

@@ -14,6 +14,11 @@ describe('a stand-in', () => {
       ['sh', '-c', 'agent & while true; do report; sleep 5; done'],
       ['agent', 'done'],
     ],
+    [['/usr/bin/env', 'A=1', 'bash', '-c', 'exec server run'], ['server']],
+    [
+      ['sh', '-c', 'if test -f /x; then exec one; else\n  prepare\n  two\nfi'],
+      ['one', 'two'],
+    ],
     [['bash', '/scripts/run.sh'], ['daemon']],
   ])('%j: goes on %j', (words, expected) =>
     expect(
@@ -33,7 +38,7 @@ describe('a stand-in', () => {
       ['-listen', ':9090', '--web.listen-address=0.0.0.0:9091'],
       [9090, 9091],
     ],
-    [['--backend-url=http://x:80', '--cache-server=tcp://cache:6379', '-v', '2'], []],
+    [['--backend-url=http://x:80', '--cache-server=tcp://cache:6379', '--redis-address=redis:6379', '-v', '2'], []],
   ])('%j listens on %j', (args, expected) => expect(findPortsInFlags(args)).toEqual(expected));
 
   it.each([
