@@ -85,6 +85,8 @@ export interface ExpectedProgram {
   readonly ends: boolean;
   /** The ports to listen on, from the container's declared ports and probes. */
   readonly ports: readonly { readonly port: number; readonly isSecure?: true }[];
+  /** Ports that it does not declare, but that its Services lead to. */
+  readonly servicePorts?: readonly number[];
   /** No other container shares its network namespace, so it may listen on the usual ports. */
   readonly isAlone: boolean;
   /** It must not run as root. */

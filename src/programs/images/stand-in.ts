@@ -8,7 +8,9 @@ import type { HttpRequest, HttpResponse } from '../../wire/http.ts';
 import { type AppPort, serveApp } from './http-app.ts';
 import { standIn as standInName } from './image-content.ts';
 import { type ImageFacts, readImageFacts } from './image-facts.ts';
-import { findPortsInFlags } from './listening-ports.ts';
+import { findAddressesInFlags } from './listening-ports.ts';
+import { standInIdentity } from './operator/certificates.ts';
+import { createNamedSecrets, playOperator } from './operator/operator.ts';
 
 /** The default ports, if neither the pod nor a flag names one. */
 const webPorts = [80, 8080];
@@ -50,13 +52,16 @@ function* serve(host: Host, args: readonly string[], facts: ImageFacts, what: st
   const ports = findPorts(host, args, facts);
   const where = ports.length === 0 ? 'it listens nowhere' : `it listens on ${ports.map(({ port }) => port).join(', ')}`;
   host.output.write(`${introduce(facts, what)}: ${where}\n`);
+  const tls = standInIdentity(host);
+  if (facts.isStandIn === true) host.tasks.spawn('operator', playOperator(host, facts.image, args));
   return yield* serveApp(
     host,
-    ports,
+    ports.map((each) => ({ ...each, tls })),
     (request) => answerAsStandIn(host, facts.image, request),
-    ({ method, path, headers }, { status }) => {
-      const isProbe = path === grpcHealth || headers['user-agent']?.startsWith('kube-probe/') === true;
-      if (!isProbe) host.output.write(`stand-in: ${method} ${path} ${status}\n`);
+    ({ method, path, headers, body }, { status }) => {
+      const isProbe = path === grpcHealth || headers['user-agent']?.startsWith('kube-probe/') === true || isAggregator(headers);
+      const note = (body as Review | undefined)?.kind === 'AdmissionReview' ? ': allowed without a check or a change' : '';
+      if (!isProbe) host.output.write(`stand-in: ${method} ${path} ${status}${note}\n`);
     },
   );
 }
@@ -69,17 +74,35 @@ function introduce({ image, isStandIn }: ImageFacts, what: string): string {
 function findPorts(host: Host, args: readonly string[], facts: ImageFacts): readonly AppPort[] {
   const ports = new Map<number, AppPort>();
   for (const each of facts.expected?.ports ?? []) ports.set(each.port, each);
-  for (const port of findPortsInFlags(args, host.env)) if (!ports.has(port)) ports.set(port, { port, isOptional: true });
+  for (const each of findAddressesInFlags(args, host.env))
+    ports.set(each.port, { ...each, ...(ports.get(each.port) ?? { isOptional: true }) });
   const usualPorts = facts.exposedPorts ?? portsByName.get(facts.image.replace(/^.*\/|[:@][^/]*$/g, '')) ?? webPorts;
   if (ports.size === 0 && facts.expected?.isAlone === true) for (const port of usualPorts) ports.set(port, { port, isOptional: true });
+  for (const port of facts.expected?.servicePorts ?? []) if (!ports.has(port)) ports.set(port, { port, isOptional: true });
   return [...ports.values()];
+}
+
+const isAggregator = (headers: HttpRequest['headers']): boolean => /^system:(kube-)?aggregator$/.test(headers['x-remote-user'] ?? '');
+
+/** An aggregated API without resources: it is available, so discovery and the deletion of namespaces go on. */
+function answerAsApiServer(path: string): HttpResponse {
+  const groupVersion = /^\/apis\/([^/]+\/[^/]+)\/?$/.exec(path)?.[1];
+  const headers = { 'content-type': 'application/json' };
+  if (groupVersion !== undefined)
+    return { status: 200, headers, body: { kind: 'APIResourceList', apiVersion: 'v1', groupVersion, resources: [] } };
+  const message = 'the server could not find the requested resource: a stand-in serves this API';
+  return {
+    status: 404,
+    headers,
+    body: { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, reason: 'NotFound', code: 404 },
+  };
 }
 
 /** Health checks pass, webhooks allow and convert, and other requests get a description of the stand-in. */
 function answerAsStandIn(host: Host, image: string, { method, path, headers, body }: HttpRequest): HttpResponse {
   const json = (value: unknown): HttpResponse => ({ status: 200, headers: { 'content-type': 'application/json' }, body: value });
   if (path === grpcHealth) return { status: 200, headers: { 'content-type': 'application/grpc' }, body: { status: 'SERVING' } };
-  const review = body as { readonly kind?: string; readonly apiVersion?: string; readonly request?: ReviewRequest } | undefined;
+  const review = body as Review | undefined;
   if (review?.kind === 'AdmissionReview')
     return json({ ...review, request: undefined, response: { uid: review.request?.uid, allowed: true } });
   if (review?.kind === 'ConversionReview') {
@@ -87,6 +110,7 @@ function answerAsStandIn(host: Host, image: string, { method, path, headers, bod
     const convertedObjects = objects.map((object) => ({ ...object, apiVersion }));
     return json({ ...review, request: undefined, response: { uid, convertedObjects, result: { status: 'Success' } } });
   }
+  if (headers['x-remote-user'] !== undefined) return answerAsApiServer(path);
   if (/^\/(-\/)?_?(health|healthz|livez|readyz|ready|live|ping|status)\b/.test(path))
     return { status: 200, headers: { 'content-type': 'text/plain' }, body: 'ok\n' };
   if ((headers['accept'] ?? '').startsWith('application/json'))
@@ -94,16 +118,17 @@ function answerAsStandIn(host: Host, image: string, { method, path, headers, bod
   return { status: 200, headers: { 'content-type': 'text/plain' }, body: `${host.hostname}\na stand-in for ${image}\n` };
 }
 
-interface ReviewRequest {
-  readonly uid?: string;
-  readonly desiredAPIVersion?: string;
-  readonly objects?: readonly object[];
+interface Review {
+  readonly kind?: string;
+  readonly apiVersion?: string;
+  readonly request?: { readonly uid?: string; readonly desiredAPIVersion?: string; readonly objects?: readonly object[] };
 }
 
 /** An unknown task succeeds unless its arguments name an unreachable address, which is what most such tasks check. */
 function* work(host: Host, args: readonly string[], facts: ImageFacts, what: string): Task<number> {
   const isMain = facts.expected?.ends === true && facts.servers?.length !== 0;
-  const target = args.map(findAddress).find((each) => each !== undefined);
+  // A probe checks a local port. A Job that names one serves its own metrics there.
+  const target = args.map(findAddress).find((each) => each !== undefined && !(isMain && /^(localhost|0\.0\.0\.0)$/.test(each.name)));
   if (target !== undefined) {
     const problem = yield* tryToReach(host, target);
     if (problem !== undefined) {
@@ -114,6 +139,7 @@ function* work(host: Host, args: readonly string[], facts: ImageFacts, what: str
   if (!isMain) return 0;
   host.output.write(`${introduce(facts, what)}: it works a little\n`);
   yield* host.clock.sleep(1000 + host.random.below(2000));
+  if (facts.isStandIn === true) yield* createNamedSecrets(host, facts.image, args);
   host.output.write('stand-in: done\n');
   return 0;
 }

@@ -143,7 +143,7 @@ export class ContainerStarter {
     try {
       if (wantsNonRoot(pod, container)) requireNonRoot(pod, container, yield* this.#imageUser(container));
       config = merged(makeContainerConfig(kubelet, this.#owner, container, podIP, attempt), {
-        expected: computeExpectedProgram(pod, container),
+        expected: computeExpectedProgram(pod, container, kubelet.services()),
       });
       const targetId = this.#targetOf(container);
       if (targetId !== undefined && config.sharesPids === undefined) config = merged(config, { targetId });

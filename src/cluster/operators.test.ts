@@ -1,0 +1,162 @@
+// The manifests of operators and monitoring stacks, whose images are unknown here, come up without breaking the cluster.
+import { beforeAll, expect, it } from 'vitest';
+import { createCluster } from './create-cluster.ts';
+import { laptopOf } from './testing/laptop.ts';
+
+const { sh, ask, pass, apply, until } = laptopOf(createCluster('default', { seed: 1 }).world);
+
+const object = (apiVersion: string, kind: string, name: string, rest: object, metadata: object = {}): string =>
+  JSON.stringify({ apiVersion, kind, metadata: { name, ...metadata }, ...rest });
+const pod = (name: string, container: object, spec: object = {}): string =>
+  object(
+    'v1',
+    'Pod',
+    name,
+    { spec: { containers: [{ name: 'c', image: `acme/${name}`, ...container }], ...spec } },
+    { labels: { app: name } },
+  );
+const service = (name: string): string =>
+  object('v1', 'Service', name, { spec: { selector: { app: name }, ports: [{ port: 443, targetPort: 9443 }] } });
+const mounting = (name: string, secretName: string, serviceAccountName = 'default'): string =>
+  pod(
+    name,
+    { volumeMounts: [{ name: 'v', mountPath: '/certs' }] },
+    { serviceAccountName, volumes: [{ name: 'v', secret: { secretName } }] },
+  );
+const definition = (kind: string, group: string): string =>
+  object('apiextensions.k8s.io/v1', 'CustomResourceDefinition', `${kind.toLowerCase()}s.${group}`, {
+    spec: {
+      group,
+      scope: 'Namespaced',
+      names: { kind, plural: `${kind.toLowerCase()}s` },
+      versions: [
+        {
+          name: 'v1',
+          served: true,
+          storage: true,
+          subresources: { status: {} },
+          schema: { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } },
+          additionalPrinterColumns: [{ name: 'State', type: 'string', jsonPath: '.status.conditions[-1:].type' }],
+        },
+      ],
+    },
+  });
+/** A webhook for the ConfigMaps with the label `hook: NAME`. It has no caBundle. */
+const webhook = (name: string, namespace: string, annotations: object = {}): string => {
+  const hook = {
+    name: `${name}.acme.io`,
+    admissionReviewVersions: ['v1'],
+    sideEffects: 'None',
+    clientConfig: { service: { name, namespace } },
+    objectSelector: { matchLabels: { hook: name } },
+    rules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['configmaps'] }],
+  };
+  return object('admissionregistration.k8s.io/v1', 'ValidatingWebhookConfiguration', name, { webhooks: [hook] }, { annotations });
+};
+const callWebhook = (name: string): string => apply(object('v1', 'ConfigMap', name, {}, { labels: { hook: name } }));
+const install = (namespace: string, ...objects: readonly string[]): void =>
+  expect(apply(objects.join('\n---\n'), `-n ${namespace}`)).not.toMatch(/error/i);
+const probing = (path: string, port: number) => ({ readinessProbe: { httpGet: { path, port } } });
+
+beforeAll(() => {
+  pass(40);
+  sh('kubectl create ns op && kubectl create ns app && kubectl -n op create sa op');
+  const rules = [
+    {
+      apiGroups: ['', 'acme.io', 'cert-manager.io', 'admissionregistration.k8s.io', 'apiregistration.k8s.io'],
+      resources: ['*'],
+      verbs: ['*'],
+    },
+  ];
+  install('op', object('rbac.authorization.k8s.io/v1', 'ClusterRole', 'op', { rules }));
+  sh('kubectl create clusterrolebinding op --clusterrole op --serviceaccount op:op');
+  const account = { serviceAccountName: 'op' };
+  const api = {
+    group: 'api.acme.io',
+    version: 'v1',
+    groupPriorityMinimum: 100,
+    versionPriority: 1,
+    service: { name: 'hook', namespace: 'op' },
+  };
+  install(
+    'op',
+    definition('Widget', 'acme.io'),
+    definition('Certificate', 'cert-manager.io'),
+    pod('manager', {}, account),
+    pod('cert-manager-controller', {}, account),
+    pod('cert-manager-cainjector', {}, account),
+    mounting('hook', 'hook-certs', 'op'),
+    mounting('forgetful', 'database-password', 'op'),
+    service('hook'),
+    webhook('hook', 'op'),
+    object('apiregistration.k8s.io/v1', 'APIService', 'v1.api.acme.io', { spec: api }),
+    pod('with-init', {}, { ...account, initContainers: [{ name: 'i', image: 'acme/setup', args: ['--secret', 'made', '--port=8080'] }] }),
+  );
+  const shared = { volumeMounts: [{ name: 'v', mountPath: '/shared' }] };
+  const exporter = { name: 'exporter', image: 'prom/node-exporter', args: ['--web.listen-address=127.0.0.1:9100'] };
+  const ip = { name: 'IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } };
+  const proxy = { name: 'proxy', image: 'acme/proxy', env: [ip], args: ['--listen-address=[$(IP)]:9100'], ...probing('/', 9100) };
+  install(
+    'app',
+    object('acme.io/v1', 'Widget', 'one', {}),
+    object('cert-manager.io/v1', 'Certificate', 'one', { spec: { secretName: 'issued', dnsNames: ['certified.app.svc'] } }),
+    ...[
+      mounting('certified', 'issued'),
+      service('certified'),
+      webhook('certified', 'app', { 'cert-manager.io/inject-ca-from': 'app/one' }),
+    ],
+    ...[pod('alone', {}), service('alone'), webhook('alone', 'app')],
+    pod('exporter', {}, { containers: [exporter, proxy] }),
+    pod('configured', { image: 'prom/prometheus', args: ['--config.file=/etc/p.yml'], ...probing('/prefix/-/ready', 9091) }),
+    pod(
+      'entering',
+      {},
+      { initContainers: [{ name: 'i', image: 'acme/cni', command: ['nsenter', '--mount=/hostproc/1/ns/mnt', '/bin/prepare'] }] },
+    ),
+    pod('misprobed', { image: 'prom/prometheus', ...probing('/-/ready', 9091) }),
+    pod(
+      'copied',
+      { image: 'alpine', command: ['/shared/agent'], ...shared },
+      {
+        volumes: [{ name: 'v', emptyDir: {} }],
+        initContainers: [{ name: 'i', image: 'acme/agent', command: ['cp', '/agent', '/shared'], ...shared }],
+      },
+    ),
+  );
+  pass(150);
+});
+
+it.each([
+  ['op', 'hook', '1/1 Running 0'],
+  ['op', 'forgetful', '0/1 ContainerCreating 0'],
+  ['op', 'with-init', '1/1 Running 0'],
+  ['app', 'certified', '1/1 Running 0'],
+  ['app', 'exporter', '2/2 Running 0'],
+  ['app', 'configured', '1/1 Running 0'],
+  ['app', 'misprobed', '0/1 Running 0'],
+  ['app', 'entering', '1/1 Running 0'],
+  ['app', 'copied', '1/1 Running 0'],
+])('pod %s/%s is %s', (namespace, name, status) =>
+  expect(sh(`kubectl -n ${namespace} get pod ${name} --no-headers`).split(/\s+/).slice(1, 4).join(' ')).toBe(status),
+);
+
+it.each([
+  ['hook', 'created'],
+  ['certified', 'created'],
+  ['alone', 'x509: certificate signed by unknown authority'],
+])('the webhook %s answers: %s', (name, answer) => expect(callWebhook(name)).toContain(answer));
+
+it('an init container creates the Secret that its flag names', () =>
+  expect(sh('kubectl -n op get secret made')).toContain('kubernetes.io/tls'));
+
+it('the user learns that nothing acts on a custom resource', () => {
+  expect(sh('kubectl -n app describe widget one')).toMatch(/StandIn .* stores this Widget but does not act on it/);
+  expect(sh('kubectl -n op logs manager')).toMatch(/does not do the operator's work for widgets.acme.io/);
+  expect(sh('kubectl -n app get certificate one')).toMatch(/one +Ready/);
+});
+
+it('an aggregated API is available, so a namespace can be deleted', () => {
+  expect(sh('kubectl get apiservice v1.api.acme.io')).toContain('True');
+  ask('kubectl create ns short && kubectl delete ns short --wait=false');
+  until('kubectl get ns short', /NotFound/, 30);
+});
