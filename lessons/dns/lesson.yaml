@@ -25,8 +25,8 @@ steps:
     solution: [{run: kubectl scale deployment coredns -n kube-system --replicas=0}, {wait: 20s}]
   - id: fails
     checks:
-      - {id: timeout, printed: [exit code 28, timed out]}
-    solution: [{run: kubectl exec deploy/web -- curl -sI --max-time 3 http://web}, {wait: 20s}]
+      - {id: unresolved, printed: [exit code 6, Could not resolve host]}
+    solution: [{run: kubectl exec deploy/web -- curl -sSI http://web}, {wait: 20s}]
   - id: address
     checks:
       - {id: answered, printed: [200 OK, Welcome to nginx]}

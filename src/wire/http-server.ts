@@ -114,7 +114,7 @@ function* serveConnection(
         }
         default:
           if ((frame as { kind: string }).kind === 'tls-client-hello') {
-            connection.send({ kind: 'tls-alert', text: 'handshake failure' }, 'not TLS');
+            connection.send({ kind: 'goaway' }, '400 Bad Request: not TLS');
             return;
           }
       }

@@ -288,6 +288,7 @@ export function* clientHandshake(
     throw brokenConnection(connection);
   }
   if (answer.kind === 'tls-alert') throw new TlsError(`remote error: tls: ${(answer as TlsMessage & { kind: 'tls-alert' }).text}`);
+  if (answer.kind === 'goaway') throw new TlsError('http: server gave HTTP response to HTTPS client');
   if (answer.kind !== 'tls-server-hello') throw new TlsError('tls: first record does not look like a TLS handshake');
   const hello = answer as TlsMessage & { kind: 'tls-server-hello' };
   if (identity.trust !== undefined) {

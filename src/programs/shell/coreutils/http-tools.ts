@@ -269,11 +269,11 @@ const isUnreachable = (error: unknown, { host }: Url): boolean => (error instanc
 
 function curlFailure(error: unknown, url: Url, elapsedMs: number, fail: (code: number, text: string) => number): number {
   if (error instanceof CurlError) return fail(error.code, error.message);
-  if (error instanceof DnsError)
-    return error.isNotFound
-      ? fail(6, `Could not resolve host: ${url.host}`)
-      : fail(28, `Resolving timed out after ${elapsedMs} milliseconds`);
+  // Whatever stops the resolver gives 6. Only curl's own time limit gives 28.
+  if (error instanceof DnsError) return fail(6, `Could not resolve host: ${url.host}`);
   if (!(error instanceof NetworkError)) throw error;
+  if (error.message.includes('HTTP response to HTTPS client'))
+    return fail(35, 'TLS connect error: error:0A00010B:SSL routines::wrong version number');
   if (error.code === 'EPROTO') return fail(35, `TLS connect error: ${error.message}`);
   if (error.code === 'ECONNREFUSED')
     return fail(7, `Failed to connect to ${url.host} port ${url.port} after ${elapsedMs} ms: Could not connect to server`);
