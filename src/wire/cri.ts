@@ -9,6 +9,8 @@ export interface PodSandboxConfig {
   readonly labels: Readonly<Record<string, string>>;
   readonly annotations: Readonly<Record<string, string>>;
   readonly dns?: { readonly servers: readonly string[]; readonly searches: readonly string[]; readonly options: readonly string[] };
+  /** The handler of the pod's RuntimeClass. */
+  readonly runtimeHandler?: string;
   /** Sysctls of the sandbox's namespaces, e.g. `kernel.shm_rmid_forced`. */
   readonly sysctls?: Readonly<Record<string, string>>;
   readonly portMappings: readonly {
@@ -69,6 +71,9 @@ export interface ContainerConfig {
   /** supplementalGroupsPolicy Strict: the image's /etc/group adds nothing. */
   readonly hasStrictGroups?: boolean;
   readonly hasSeccomp?: boolean;
+  /** Profiles of type Localhost. The node must have them. */
+  readonly seccompPath?: string;
+  readonly appArmorProfile?: string;
   readonly memoryLimitBytes?: number;
   /** When present, the container finds them below /sys/fs/cgroup. */
   readonly resources?: ContainerResources;

@@ -1,4 +1,4 @@
-// Settings of the runtime from its configuration file, of which only `key = value` lines are read.
+// Settings of the runtime from its configuration file, of which only `key = value` lines and the names of runtimes are read.
 import type { Host } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { RuntimeFacts } from '../../wire/runtimes.ts';
@@ -12,6 +12,8 @@ export interface RuntimeConfig {
   /** The program that runs for an image that exists only because of `instant`. */
   readonly instantProgram: string;
   readonly sandboxImage: string;
+  /** The handlers that a RuntimeClass may name. */
+  readonly handlers: readonly string[];
   /** Bytes that a pull moves per second. */
   readonly bandwidth: number;
 }
@@ -28,6 +30,8 @@ export function parseRuntimeConfig(runtime: RuntimeFacts, text: string | undefin
     instant: values.get('instant') === 'true',
     instantProgram: values.get('instant_program') ?? 'pause',
     sandboxImage: values.get('sandbox_image') ?? 'registry.k8s.io/pause:3.10.1',
+    // As on kind's nodes, test-handler is another name of runc.
+    handlers: ['runc', 'test-handler', ...[...(text ?? '').matchAll(/\.runtimes\.([\w-]+)\]/g)].map(([, name = '']) => name)],
     bandwidth: Number(values.get('bandwidth') ?? 60_000_000),
   };
 }

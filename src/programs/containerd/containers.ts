@@ -5,6 +5,7 @@ import type { Task } from '../../kernel/task.ts';
 import type { ContainerConfig, ContainerResources } from '../../wire/cri.ts';
 import { decideCommand } from './command.ts';
 import { type RuntimeConfig, simulateLatency } from './config.ts';
+import { findWrongMount, requireProfiles } from './container-checks.ts';
 import { ContainerOutput, type OutputSink } from './container-output.ts';
 import type { ContainerdEvent } from './events.ts';
 import { mountImage } from './image-mount.ts';
@@ -79,7 +80,8 @@ export class Containers {
     const files = { disk: this.#host.disk, mounts: config.mounts, imageFiles: found.image.files, workingDir };
     const command = isStandIn
       ? { program: found.image.program, args: [] }
-      : decideCommand(found.image, config, (program) => this.#host.os.hasProgram(program), files);
+      : (findWrongMount(files) ?? decideCommand(found.image, config, (program) => this.#host.os.hasProgram(program), files));
+    if (!isStandIn) requireProfiles(this.#host.disk, config);
     this.#rejectDuplicate(sandbox, config);
     yield* simulateLatency(this.#host, this.#config, 20, 20);
     const id = this.#host.random.hex(64);

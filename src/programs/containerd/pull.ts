@@ -132,8 +132,9 @@ function* get(
   try {
     return yield* client.call({ method: 'GET', path, headers }, { note });
   } catch (error) {
-    if ((error as { code?: string }).code === undefined) throw error;
-    throw new RpcFailure('Unknown', `${asked}: ${(error as Error).message}`);
+    const { code } = error as { code?: string };
+    if (code === undefined) throw error;
+    throw new RpcFailure(code === 'ETIMEDOUT' ? 'DeadlineExceeded' : 'Unknown', `${asked}: ${(error as Error).message}`);
   }
 }
 

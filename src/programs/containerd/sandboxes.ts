@@ -47,6 +47,9 @@ export class Sandboxes {
   *run(config: PodSandboxConfig): Task<string> {
     const host = this.#host;
     const id = host.random.hex(64);
+    const { runtimeHandler: handler } = config;
+    if (handler !== undefined && !this.#config.instant && !this.#config.handlers.includes(handler))
+      throw new RpcFailure('Unknown', `unable to get OCI runtime for sandbox "${id}": no runtime for "${handler}" is configured`);
     const namespace = config.hostNetwork ? '' : `cni-${id.slice(0, 8)}-${config.metadata.name}`;
     yield* simulateLatency(host, this.#config, 60, 40);
     const ip = yield* this.#setUpNetwork(id, namespace, config);

@@ -9,7 +9,7 @@ export interface ContainerToKill {
   readonly id: string;
   readonly name: string;
   readonly message: string;
-  readonly reason: 'liveness' | 'startup' | 'changed' | 'pod';
+  readonly reason: 'liveness' | 'startup' | 'changed' | 'pod' | 'restart-all';
 }
 
 export interface PodActions {
@@ -178,12 +178,31 @@ function effectivePolicy(pod: Pod, container: Container): 'Always' | 'OnFailure'
 export function decideRestart(pod: Pod, container: Container, status: ContainerStatus | undefined): boolean {
   if (pod.metadata.deletionTimestamp !== undefined) return false;
   if (status === undefined || status.state === 'CONTAINER_UNKNOWN' || status.state === 'CONTAINER_CREATED') return true;
-  for (const rule of container.restartPolicyRules ?? []) {
-    const isListed = rule.exitCodes?.values?.includes(status.exitCode) ?? false;
-    if (rule.action === 'Restart' && (rule.exitCodes?.operator === 'NotIn' ? !isListed : isListed)) return true;
-  }
+  return restartsAfter(pod, container, status.exitCode);
+}
+
+/** The action of the first restart rule that matches the exit code. */
+function ruledAction({ restartPolicyRules }: Container, exitCode: number): string | undefined {
+  return restartPolicyRules?.find(({ exitCodes }) => (exitCodes?.values?.includes(exitCode) === true) !== (exitCodes?.operator === 'NotIn'))
+    ?.action;
+}
+
+export function restartsAfter(pod: Pod, container: Container, exitCode: number): boolean {
   const policy = effectivePolicy(pod, container);
-  return policy === 'Always' || (policy === 'OnFailure' && status.exitCode !== 0);
+  return ruledAction(container, exitCode) !== undefined || policy === 'Always' || (policy === 'OnFailure' && exitCode !== 0);
+}
+
+const allContainers = ({ spec }: Pod): readonly Container[] => [...(spec.initContainers ?? []), ...spec.containers];
+
+export const mayRestartAll = (pod: Pod): boolean =>
+  allContainers(pod).some(({ restartPolicyRules }) => restartPolicyRules?.some(({ action }) => action === 'RestartAllContainers'));
+
+/** Whether a container has ended with a code whose rule starts the pod over, in the same sandbox. */
+export function decideRestartAll(pod: Pod, runtime: PodRuntime): boolean {
+  return allContainers(pod).some((container) => {
+    const status = container.restartPolicyRules === undefined ? undefined : latestContainer(runtime, container.name);
+    return status?.state === 'CONTAINER_EXITED' && ruledAction(container, status.exitCode) === 'RestartAllContainers';
+  });
 }
 
 function decideKill(

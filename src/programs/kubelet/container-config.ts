@@ -6,6 +6,7 @@ import { definedFields, nonEmpty, omitEmpty } from '../../api/meta/defined-field
 import { wholeValue } from '../../api/meta/quantity.ts';
 import type { ContainerConfig, PodSandboxConfig } from '../../wire/cri.ts';
 import { hashContainer } from './actions.ts';
+import { decideDns } from './dns-config.ts';
 import { ConfigError, computeEnv, expand } from './env.ts';
 import { hostnameOf } from './hosts-file.ts';
 import type { Kubelet } from './kubelet.ts';
@@ -13,10 +14,14 @@ import { runtimeResources } from './resize.ts';
 import { containerHashLabel, podNameLabel, podNamespaceLabel, podUidLabel } from './pod-runtime.ts';
 import type { PodOwner } from './pod-containers.ts';
 
+/** The longest host name that Linux takes. */
+const maxHostname = 64;
+
+/** Throws ConfigError. */
 export function makeSandboxConfig(kubelet: Kubelet, pod: Pod, attempt: number): PodSandboxConfig {
   const namespace = pod.metadata.namespace ?? 'default';
   const { name, fqdn } = hostnameOf(pod, kubelet.config.clusterDomain);
-  const dns = makeDns(kubelet, pod);
+  const { dns } = decideDns(kubelet.config, pod);
   const hostNetwork = pod.spec.hostNetwork === true;
   const portMappings = hostNetwork
     ? []
@@ -31,6 +36,11 @@ export function makeSandboxConfig(kubelet: Kubelet, pod: Pod, attempt: number): 
           })),
       );
   const podHostname = pod.spec.setHostnameAsFQDN === true ? fqdn : name;
+  if (!hostNetwork && podHostname.length > maxHostname)
+    throw new ConfigError(
+      `failed to construct FQDN from pod hostname and cluster domain, FQDN ${fqdn} is too long ` +
+        `(${maxHostname} characters is the max, ${fqdn.length} characters requested)`,
+    );
   return {
     metadata: { name: pod.metadata.name, namespace, uid: pod.metadata.uid ?? '', attempt },
     hostname: hostNetwork ? kubelet.host.hostname : podHostname,
@@ -52,26 +62,6 @@ export function makeSandboxConfig(kubelet: Kubelet, pod: Pod, attempt: number): 
   };
 }
 
-/** undefined: the node's own resolv.conf. */
-function makeDns(kubelet: Kubelet, pod: Pod): PodSandboxConfig['dns'] {
-  const policy = pod.spec.dnsPolicy ?? 'ClusterFirst';
-  const isCluster = policy === 'ClusterFirstWithHostNet' || (policy === 'ClusterFirst' && pod.spec.hostNetwork !== true);
-  const own = pod.spec.dnsConfig;
-  if (!isCluster && policy !== 'None' && own === undefined) return undefined;
-  const domain = kubelet.config.clusterDomain;
-  const namespace = pod.metadata.namespace ?? 'default';
-  const base = isCluster
-    ? { servers: kubelet.config.clusterDNS, searches: [`${namespace}.svc.${domain}`, `svc.${domain}`, domain], options: ['ndots:5'] }
-    : { servers: [], searches: [], options: [] };
-  const options = (own?.options ?? []).map(({ name = '', value }) => (value === undefined ? name : `${name}:${value}`));
-  const overridden = new Set((own?.options ?? []).map((option) => option.name));
-  return shared({
-    servers: [...base.servers, ...(own?.nameservers ?? [])],
-    searches: [...base.searches, ...(own?.searches ?? [])],
-    options: [...base.options.filter((option) => !overridden.has(option.split(':')[0] ?? '')), ...options],
-  });
-}
-
 /** Throws ConfigError. */
 export function makeContainerConfig(
   kubelet: Kubelet,
@@ -86,6 +76,10 @@ export function makeContainerConfig(
   const namespace = pod.metadata.namespace ?? 'default';
   const env = computeEnv(pod, container, {
     data: (kind, name) => kubelet.objects?.data(kind, namespace, name),
+    readFile: (volume, path) => {
+      const full = `${owner.volumes.folderOf(volume) ?? ''}/${path}`;
+      return { path: full, text: kubelet.host.disk.readText(full) };
+    },
     services: kubelet.services(),
     podIP,
     hostIP: kubelet.addresses[0] ?? '',
@@ -157,7 +151,8 @@ function securityOf(pod: Pod, container: Container): Partial<ContainerConfig> {
   const own = container.securityContext ?? {};
   const ofPod = pod.spec.securityContext ?? {};
   const runAsUser = own.runAsUser ?? ofPod.runAsUser;
-  const hasSeccomp = own.privileged !== true && ((own.seccompProfile ?? ofPod.seccompProfile)?.type ?? 'Unconfined') !== 'Unconfined';
+  const seccomp = own.privileged === true ? undefined : (own.seccompProfile ?? ofPod.seccompProfile);
+  const hasSeccomp = (seccomp?.type ?? 'Unconfined') !== 'Unconfined';
   const runAsGroup = own.runAsGroup ?? ofPod.runAsGroup;
   const groups = [...(ofPod.fsGroup === undefined ? [] : [ofPod.fsGroup]), ...(ofPod.supplementalGroups ?? [])];
   return definedFields({
@@ -166,6 +161,8 @@ function securityOf(pod: Pod, container: Container): Partial<ContainerConfig> {
     supplementalGroups: nonEmpty(groups),
     hasStrictGroups: ofPod.supplementalGroupsPolicy === 'Strict' || undefined,
     hasSeccomp: hasSeccomp || undefined,
+    seccompPath: seccomp?.type === 'Localhost' ? `/var/lib/kubelet/seccomp/${seccomp.localhostProfile ?? ''}` : undefined,
+    appArmorProfile: (own.appArmorProfile ?? ofPod.appArmorProfile)?.localhostProfile,
     readonlyRootfs: own.readOnlyRootFilesystem || undefined,
     noNewPrivs: own.allowPrivilegeEscalation === false || undefined,
   });

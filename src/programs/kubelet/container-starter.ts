@@ -10,7 +10,7 @@ import { computeExpectedProgram } from './expected-program.ts';
 import { makeContainerConfig, makeSandboxConfig, requireNonRoot, wantsNonRoot } from './container-config.ts';
 import { ConfigError } from './env.ts';
 import type { KubeletEvent } from './events.ts';
-import { runHandler } from './handlers.ts';
+import { runHook } from './handlers.ts';
 import type { ImageProblem } from './images.ts';
 import type { Kubelet } from './kubelet.ts';
 import type { PodOwner } from './pod-containers.ts';
@@ -172,10 +172,11 @@ export class ContainerStarter {
   *runPostStart(pod: Pod, container: Container, containerId: string): Task<void> {
     const hook = container.lifecycle?.postStart;
     if (hook === undefined) return;
-    const done = yield* runHandler(this.#kubelet, pod, container, hook, containerId, 0);
-    if (done.success) return;
-    this.#kubelet.record(pod, 'Warning', 'FailedPostStartHook', `PostStartHook failed: ${done.output}`, container.name);
-    this.#owner.report.setWaitingReason(container, 'PostStartHookError', done.output);
+    const problem = yield* runHook(this.#kubelet, pod, container, hook, containerId);
+    if (problem === undefined) return;
+    // The event leaves out the hook's output, which may hold secrets.
+    this.#kubelet.record(pod, 'Warning', 'FailedPostStartHook', 'PostStartHook failed', container.name);
+    this.#owner.report.setWaitingReason(container, 'PostStartHookError', problem);
     yield* this.#owner.termination.kill({ id: containerId, name: container.name, message: `FailedPostStartHook`, reason: 'changed' });
   }
 

@@ -11,6 +11,8 @@ export class ConfigError extends Error {}
 export interface EnvSources {
   /** Data of a ConfigMap or Secret, decoded; undefined when it does not exist. */
   readonly data: (kind: 'configmap' | 'secret', name: string) => Readonly<Record<string, string>> | undefined;
+  /** A file in one of the pod's volumes, with its path on the node. */
+  readonly readFile?: (volume: string, path: string) => { readonly path: string; readonly text: string | undefined };
   readonly services: readonly Service[];
   readonly podIP: string;
   readonly hostIP: string;
@@ -48,6 +50,7 @@ function referencedData(sources: EnvSources, kind: 'configmap' | 'secret', { nam
 function resolveValueFrom(pod: Pod, container: Container, from: EnvVarSource, sources: EnvSources): string | undefined {
   if (from.fieldRef !== undefined) return podField(pod, from.fieldRef.fieldPath, sources);
   if (from.resourceFieldRef !== undefined) return resourceField(pod, container, from.resourceFieldRef, sources.allocatable);
+  if (from.fileKeyRef !== undefined) return valueInFile(from.fileKeyRef, sources);
   const ref = from.configMapKeyRef ?? from.secretKeyRef;
   if (ref === undefined) return undefined;
   const isSecret = from.configMapKeyRef === undefined;
@@ -55,6 +58,19 @@ function resolveValueFrom(pod: Pod, container: Container, from: EnvVarSource, so
   if (value !== undefined || ref.optional === true) return value;
   const namespace = pod.metadata.namespace ?? 'default';
   throw new ConfigError(`couldn't find key ${ref.key} in ${isSecret ? 'Secret' : 'ConfigMap'} ${namespace}/${ref.name}`);
+}
+
+/** The file has lines `KEY='value'`. An init container usually writes it. */
+function valueInFile(
+  { volumeName, path, key, optional }: NonNullable<EnvVarSource['fileKeyRef']>,
+  sources: EnvSources,
+): string | undefined {
+  const file = sources.readFile?.(volumeName, path);
+  const entries = [...(file?.text ?? '').matchAll(/^[ \t]*([^#=\s][^=\n]*)=(?:'([^']*)'|(.*))/gm)];
+  const [, , value = '', unquoted = ''] = entries.find(([, name]) => name === key) ?? [];
+  if (unquoted !== '' || (file?.text === undefined && optional !== true)) throw new ConfigError("couldn't parse env file");
+  if (value !== '' || optional === true) return value || undefined;
+  throw new ConfigError(`environment variable key "${key}" not found in file "${file?.path ?? path}"`);
 }
 
 /** `$(NAME)` is replaced when NAME is known; `$$(NAME)` stays `$(NAME)`. */

@@ -8,7 +8,7 @@ import { rootDisk } from '../images/root-disk.ts';
 import { podRequests, type Refusal } from './admission.ts';
 import type { Kubelet } from './kubelet.ts';
 import type { PodWorker } from './pod-worker.ts';
-import { isStaticPod } from './types.ts';
+import { isCritical } from './preemption.ts';
 import { podFolder } from './volumes.ts';
 
 export type Pressure = 'MemoryPressure' | 'DiskPressure';
@@ -33,14 +33,15 @@ const transitionMs = 300_000;
 const minDiskShare = 0.1;
 /** Unused images are removed when less than this share of the disk is free. */
 const imageGcShare = 0.15;
-const criticalPriority = 2_000_000_000;
+/** Upstream collects images, and so warns of a full disk, only this often. */
+const imageGcPeriodMs = 300_000;
 
-const isCritical = (pod: Pod): boolean => isStaticPod(pod) || (pod.spec.priority ?? 0) >= criticalPriority;
 const kibibytes = (bytes: number): string => canonicalQuantity(`${Math.max(0, Math.ceil(bytes / 1024))}Ki`);
 
 export class EvictionManager {
   readonly #kubelet: Kubelet;
   readonly #lastMetMs = new Map<Pressure, number>();
+  #diskWarningMs: number | undefined;
 
   constructor(kubelet: Kubelet) {
     this.#kubelet = kubelet;
@@ -67,7 +68,11 @@ export class EvictionManager {
       rootDisk.systemBytes -
       host.os.allocatedBytes('/') -
       images.known.reduce((sum, image) => sum + image.sizeBytes, 0);
-    if (freeDisk() < rootDisk.sizeBytes * imageGcShare) yield* this.#reclaimDisk();
+    const freeBefore = freeDisk();
+    if (freeBefore < rootDisk.sizeBytes * imageGcShare) {
+      yield* this.#reclaimDisk();
+      if (freeDisk() < rootDisk.sizeBytes * imageGcShare) this.#warnOfFullDisk(freeBefore, freeDisk() - freeBefore);
+    }
     const signals: readonly Signal[] = [
       {
         pressure: 'MemoryPressure',
@@ -86,6 +91,21 @@ export class EvictionManager {
     this.#notePressures(met);
     if (host.os.allocatedBytes('/') > 0 && this.#enforceLimits(stats)) return;
     if (met[0] !== undefined) this.#evictOne(met[0], stats);
+  }
+
+  #warnOfFullDisk(freeBytes: number, freedBytes: number): void {
+    const nowMs = this.#kubelet.host.clock.nowMs();
+    const lastMs = this.#diskWarningMs ?? -Infinity;
+    if (nowMs - lastMs < imageGcPeriodMs) return;
+    this.#diskWarningMs = nowMs;
+    const percent = 100 - Math.floor((100 * Math.max(0, freeBytes)) / rootDisk.sizeBytes);
+    const message =
+      `Insufficient free disk space on the node's image filesystem (${percent}% of ${(rootDisk.sizeBytes / (1 << 30)).toFixed(1)} GiB used). ` +
+      `Failed to free sufficient space by deleting unused images (freed ${freedBytes} bytes). ` +
+      'Investigate disk usage, as it could be used by active images, logs, volumes, or other data.';
+    this.#kubelet.recordNode('Warning', 'FreeDiskSpaceFailed', message);
+    // Only the second failure in a row counts as a failure of the collector.
+    if (nowMs - lastMs < 2 * imageGcPeriodMs) this.#kubelet.recordNode('Warning', 'ImageGCFailed', message);
   }
 
   #notePressures(met: readonly Signal[]): void {

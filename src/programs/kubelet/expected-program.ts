@@ -1,9 +1,9 @@
 // Infers from a pod spec on which ports a container listens and whether it runs to completion. The runtime needs this for unknown images.
-import type { Container, Pod } from '../../api/generated/core-v1.ts';
+import type { Container, Pod, Probe } from '../../api/generated/core-v1.ts';
 import type { ExpectedProgram } from '../../wire/cri.ts';
 import { wantsNonRoot } from './container-config.ts';
 import { resolvePort } from './handlers.ts';
-import { type Handler, isSidecar } from './types.ts';
+import { isSidecar } from './types.ts';
 
 export function computeExpectedProgram(pod: Pod, container: Container): ExpectedProgram {
   const isInit = pod.spec.initContainers?.some(({ name }) => name === container.name) === true && !isSidecar(container);
@@ -24,7 +24,7 @@ export function computeExpectedProgram(pod: Pod, container: Container): Expected
   };
 }
 
-function portOf(container: Container, { httpGet, tcpSocket, grpc }: Handler): number | undefined {
+function portOf(container: Container, { httpGet, tcpSocket, grpc }: Probe): number | undefined {
   const port = httpGet?.port ?? tcpSocket?.port ?? grpc?.port;
   return port === undefined ? undefined : resolvePort(container, port);
 }

@@ -1,15 +1,15 @@
 // Carrying out one probe or lifecycle hook: http, tcp, exec, grpc, sleep; with the texts that the kubelet reports.
 import { memoize } from '../../api/meta/memoize.ts';
-import type { Container, Pod } from '../../api/generated/core-v1.ts';
+import type { Container, HTTPGetAction, LifecycleHandler, Pod, Probe } from '../../api/generated/core-v1.ts';
 import type { Task } from '../../kernel/task.ts';
 import { NetworkError } from '../../kernel/network/network-error.ts';
 import type { HttpResponse } from '../../wire/http.ts';
 import { HttpClient } from '../../wire/http-client.ts';
 import { queryDecode } from '../../wire/url-text.ts';
+import { expand } from './env.ts';
 import type { Kubelet } from './kubelet.ts';
 import { readySandbox } from './pod-runtime.ts';
 import { RuntimeFailure } from './runtime-client.ts';
-import type { Handler } from './types.ts';
 
 export interface Attempt {
   readonly success: boolean;
@@ -18,32 +18,73 @@ export interface Attempt {
   readonly isError?: boolean;
   /** Set if the probe succeeded in a doubtful way, e.g. by a redirect. */
   readonly warning?: string;
+  /** Of a command that ended. */
+  readonly exitCode?: number;
+  readonly stderr?: string;
 }
 
-export function* runHandler(
+export function* runProbeHandler(
   kubelet: Kubelet,
   pod: Pod,
   container: Container,
-  handler: Handler,
+  handler: Probe,
   containerId: string,
   timeoutMs: number,
 ): Task<Attempt> {
-  if (kubelet.runtime.pod(kubelet.runtimeUid(pod)).containers.some(({ id, isStandIn }) => id === containerId && isStandIn === true))
-    return { success: true, output: '' };
-  if (handler.exec !== undefined) return yield* runExec(kubelet, handler.exec.command ?? [], containerId, timeoutMs);
+  if (handler.exec !== undefined) {
+    // A probe's command sees only the variables whose value is in the spec.
+    const valueOf = (name: string) => container.env?.findLast((each) => each.name === name)?.value;
+    const lookUp = (name: string) => (container.env?.some((each) => each.name === name) === true ? (valueOf(name) ?? '') : undefined);
+    const command = (handler.exec.command ?? []).map((word) => expand(word, lookUp));
+    return yield* runExec(kubelet, command, containerId, timeoutMs);
+  }
   if (handler.httpGet !== undefined) return yield* runHttp(kubelet, pod, container, handler.httpGet, timeoutMs);
   if (handler.tcpSocket !== undefined) {
     const port = resolvePort(container, handler.tcpSocket.port);
     if (port === undefined) return badPort(handler.tcpSocket.port);
-    return yield* runTcp(kubelet, `${handler.tcpSocket.host ?? podAddress(kubelet, pod)}:${port}`, timeoutMs);
+    return yield* runTcp(kubelet, `${handler.tcpSocket.host || podAddress(kubelet, pod)}:${port}`, timeoutMs);
   }
   if (handler.grpc !== undefined)
     return yield* runGrpc(kubelet, `${podAddress(kubelet, pod)}:${handler.grpc.port}`, handler.grpc.service ?? '', timeoutMs);
-  if (handler.sleep !== undefined) {
-    yield* kubelet.host.clock.sleep(handler.sleep.seconds * 1000);
-    return { success: true, output: '' };
-  }
   return { success: false, output: 'missing probe handler', isError: true };
+}
+
+/** Runs a postStart or preStop hook, without a time limit. Returns why it failed, if it did. */
+export function* runHook(kubelet: Kubelet, pod: Pod, container: Container, hook: LifecycleHandler, id: string): Task<string | undefined> {
+  if (kubelet.runtime.pod(kubelet.runtimeUid(pod)).containers.some((each) => each.id === id && each.isStandIn === true)) return undefined;
+  const { name, namespace = 'default', uid = '' } = pod.metadata;
+  const failed = `for Container "${container.name}" in Pod "${name}_${namespace}(${uid})" failed - error:`;
+  if (hook.exec !== undefined) {
+    const command = (hook.exec.command ?? []).join(' ');
+    const { success, output, exitCode, stderr } = yield* runExec(kubelet, hook.exec.command ?? [], id, 0);
+    if (success) return undefined;
+    const [error, said] = exitCode === undefined ? [output, ''] : [`command '${command}' exited with ${exitCode}: ${stderr ?? ''}`, output];
+    return `Exec lifecycle hook ([${command}]) ${failed} ${error}, message: ${JSON.stringify(said)}`;
+  }
+  if (hook.httpGet !== undefined) {
+    const error = yield* runHttpHook(kubelet, pod, container, hook.httpGet);
+    return error === undefined ? undefined : `HTTP lifecycle hook (${hook.httpGet.path ?? ''}) ${failed} ${error}`;
+  }
+  // The API accepts tcpSocket, but no kubelet runs it.
+  if (hook.sleep === undefined) return 'Cannot run handler: invalid handler';
+  yield* kubelet.host.clock.sleep(hook.sleep.seconds * 1000);
+  return undefined;
+}
+
+/** Any answer counts as success, whatever its status. */
+function* runHttpHook(kubelet: Kubelet, pod: Pod, container: Container, action: HTTPGetAction): Task<string | undefined> {
+  const url = urlOf(kubelet, pod, container, action);
+  if (url === undefined) return badPort(action.port).output;
+  const headers = headersOf(action, userAgentOf(kubelet.config.version).replace('probe', 'lifecycle'));
+  const answer = yield* get(kubelet, url, headers, 0);
+  if (typeof answer !== 'string') return undefined;
+  const { authorization: _secret, ...others } = headers;
+  const isPlain = answer.includes('server gave HTTP response to HTTPS client');
+  if (!isPlain || typeof (yield* get(kubelet, { ...url, scheme: 'http' }, others, 0)) === 'string')
+    return `Get "${textOf(url)}": ${answer}`;
+  const message = `request to HTTPS lifecycle hook ${url.host}:${url.port} got HTTP response, retry with HTTP succeeded`;
+  kubelet.record(pod, 'Warning', 'LifecycleHTTPFallback', message);
+  return undefined;
 }
 
 function podAddress(kubelet: Kubelet, pod: Pod): string {
@@ -66,21 +107,29 @@ const badPort = (port: number | string): Attempt => ({
   isError: true,
 });
 
-function* runHttp(
-  kubelet: Kubelet,
-  pod: Pod,
-  container: Container,
-  action: NonNullable<Handler['httpGet']>,
-  timeoutMs: number,
-): Task<Attempt> {
-  const port = resolvePort(container, action.port);
-  if (port === undefined) return badPort(action.port);
-  const host = action.host === undefined || action.host === '' ? podAddress(kubelet, pod) : action.host;
-  const scheme = (action.scheme ?? 'HTTP').toLowerCase();
-  const path = (action.path ?? '/').startsWith('/') ? (action.path ?? '/') : `/${action.path}`;
-  const headers: Record<string, string> = { 'user-agent': userAgentOf(kubelet.config.version), accept: '*/*' };
-  for (const header of action.httpHeaders ?? []) headers[header.name.toLowerCase()] = header.value;
-  let url: ProbeUrl = { scheme, host, port, path };
+/** Undefined if the container has no port of that name. */
+function urlOf(kubelet: Kubelet, pod: Pod, container: Container, { host, port, path = '/', scheme }: HTTPGetAction): ProbeUrl | undefined {
+  const number = resolvePort(container, port);
+  if (number === undefined) return undefined;
+  return {
+    scheme: (scheme ?? 'HTTP').toLowerCase(),
+    host: host || podAddress(kubelet, pod),
+    port: number,
+    path: path.startsWith('/') ? path : `/${path}`,
+  };
+}
+
+function headersOf({ httpHeaders = [] }: HTTPGetAction, userAgent: string): Record<string, string> {
+  const headers: Record<string, string> = { 'user-agent': userAgent, accept: '*/*' };
+  for (const { name, value } of httpHeaders) headers[name.toLowerCase()] = value;
+  return headers;
+}
+
+function* runHttp(kubelet: Kubelet, pod: Pod, container: Container, action: HTTPGetAction, timeoutMs: number): Task<Attempt> {
+  const first = urlOf(kubelet, pod, container, action);
+  if (first === undefined) return badPort(action.port);
+  const headers = headersOf(action, userAgentOf(kubelet.config.version));
+  let url = first;
   for (let redirects = 0; ; redirects++) {
     const answer = yield* get(kubelet, url, headers, timeoutMs);
     if (typeof answer === 'string') return { success: false, output: `Get "${textOf(url)}": ${answer}` };
@@ -169,6 +218,8 @@ function* runTcp(kubelet: Kubelet, address: string, timeoutMs: number): Task<Att
   }
 }
 
+const grpcNotFound = 5;
+
 function* runGrpc(kubelet: Kubelet, address: string, service: string, timeoutMs: number): Task<Attempt> {
   const client = new HttpClient(kubelet.host, address, { family: 'probe', timeoutMs, dialTimeoutMs: timeoutMs });
   try {
@@ -176,18 +227,21 @@ function* runGrpc(kubelet: Kubelet, address: string, service: string, timeoutMs:
       { method: 'POST', path: '/grpc.health.v1.Health/Check', body: { service } },
       { note: 'probe grpc' },
     );
-    const status = (response.body as { status?: string } | undefined)?.status;
+    const { status, code, message } = (response.body ?? {}) as { status?: string; code?: number; message?: string };
     if (response.status < 400 && status === 'SERVING') return { success: true, output: 'service healthy' };
-    return { success: false, output: `service unhealthy (responded with "${status ?? 'UNKNOWN'}")` };
+    if (typeof status === 'string') return { success: false, output: `service unhealthy (responded with "${status}")` };
+    if (code === grpcNotFound)
+      return { success: false, output: `error: health rpc probe failed: rpc error: code = NotFound desc = ${message ?? ''}` };
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error;
-    return {
-      success: false,
-      output: `timeout: failed to connect service "${address}" within ${timeoutMs / 1000}s: context deadline exceeded`,
-    };
   } finally {
     client.close();
   }
+  // The gRPC client keeps dialing a server that is down or speaks another protocol.
+  return {
+    success: false,
+    output: `timeout: failed to connect service "${address}" within ${timeoutMs / 1000}s: context deadline exceeded`,
+  };
 }
 
 function* runExec(kubelet: Kubelet, cmd: readonly string[], containerId: string, timeoutMs: number): Task<Attempt> {
@@ -197,7 +251,7 @@ function* runExec(kubelet: Kubelet, cmd: readonly string[], containerId: string,
       { containerId, cmd, timeoutSeconds: timeoutMs / 1000 },
       `exec ${cmd.join(' ')}`,
     );
-    return { success: result.exitCode === 0, output: `${result.stdout}${result.stderr}` };
+    return { success: result.exitCode === 0, output: `${result.stdout}${result.stderr}`, exitCode: result.exitCode, stderr: result.stderr };
   } catch (error) {
     if (!(error instanceof RuntimeFailure)) throw error;
     if (error.code === 'DeadlineExceeded')

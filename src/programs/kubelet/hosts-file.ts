@@ -11,6 +11,7 @@ const standardEntries =
 const hostNetworkHosts = memoize((hosts: string) => `# Kubernetes-managed hosts file (host network).\n${hosts}`, 8);
 
 export function hostnameOf(pod: Pod, clusterDomain: string): { readonly name: string; readonly fqdn: string } {
+  if (pod.spec.hostnameOverride !== undefined) return { name: pod.spec.hostnameOverride, fqdn: pod.spec.hostnameOverride };
   const name = (pod.spec.hostname ?? pod.metadata.name).slice(0, 63).replace(/[-.]+$/, '');
   const fqdn =
     pod.spec.subdomain === undefined ? name : `${name}.${pod.spec.subdomain}.${pod.metadata.namespace ?? 'default'}.svc.${clusterDomain}`;

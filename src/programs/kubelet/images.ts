@@ -157,8 +157,10 @@ export class Images {
     } catch (error) {
       if (!(error instanceof RuntimeFailure)) throw error;
       this.#backoff.next(key, this.#host.clock.nowMs());
-      this.#lastError.set(key, error.message);
-      this.#kubelet.record(pod, 'Warning', 'Failed', `Failed to pull image "${image}": ${error.message}`, container.name);
+      // The CRI client drops gRPC's prefix from an error that has no code of its own.
+      const message = error.code === 'Unknown' ? error.description : error.message;
+      this.#lastError.set(key, message);
+      this.#kubelet.record(pod, 'Warning', 'Failed', `Failed to pull image "${image}": ${message}`, container.name);
       this.#host.trace.emit<KubeletEvent>({
         type: 'kubelet.pull-failed',
         pod: podKey(pod),
@@ -166,9 +168,9 @@ export class Images {
         container: container.name,
         image,
         reason: 'ErrImagePull',
-        message: error.message,
+        message,
       });
-      return { reason: 'ErrImagePull', message: error.message, retryMs: 3000 + this.#host.random.below(2000) };
+      return { reason: 'ErrImagePull', message, retryMs: 3000 + this.#host.random.below(2000) };
     } finally {
       if (this.#kubelet.config.serializeImagePulls) this.#releasePullSlot();
     }

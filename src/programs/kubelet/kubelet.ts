@@ -125,8 +125,9 @@ export class Kubelet {
 
   record(subject: Pod | PersistentVolumeClaim, type: 'Normal' | 'Warning', reason: string, message: string, container?: string): void {
     if (this.#recorder === undefined) return;
-    const isInit = container !== undefined && (subject as Pod).spec.initContainers?.some((each) => each.name === container) === true;
-    const fieldPath = container === undefined ? undefined : `spec.${isInit ? 'initContainers' : 'containers'}{${container}}`;
+    const { spec } = subject as Pod;
+    const list = (['initContainers', 'ephemeralContainers'] as const).find((each) => spec[each]?.some(({ name }) => name === container));
+    const fieldPath = container === undefined ? undefined : `spec.${list ?? 'containers'}{${container}}`;
     this.#recorder.event(subject, type, reason, message, fieldPath === undefined ? {} : { fieldPath });
   }
 

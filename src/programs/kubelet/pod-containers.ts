@@ -1,19 +1,22 @@
 // Syncs one pod's sandbox and containers with its spec, like kuberuntime's SyncPod. actions.ts decides the actions.
 import type { Container, Pod } from '../../api/generated/core-v1.ts';
+import type { RuntimeClass } from '../../api/generated/node-v1.ts';
+import { isRequestError } from '../../client/api-error.ts';
 import { wholeValue } from '../../api/meta/quantity.ts';
 import type { PrivilegedHost } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { ContainerStatus } from '../../wire/cri.ts';
-import { computePodActions } from './actions.ts';
+import { computePodActions, decideRestartAll } from './actions.ts';
 import { makeSandboxConfig } from './container-config.ts';
 import { ContainerStarter } from './container-starter.ts';
+import { ConfigError } from './env.ts';
 import type { KubeletEvent } from './events.ts';
 import type { Kubelet } from './kubelet.ts';
 import { latestContainer, type PodRuntime, readySandbox } from './pod-runtime.ts';
 import type { PodReport } from './pod-report.ts';
 import type { PodTermination } from './pod-termination.ts';
 import type { PodProbes } from './probes.ts';
-import { type ContainerResize, decideResize, type PodResources, runtimeResources } from './resize.ts';
+import { type ContainerResize, decideResize, type PodResources, resizeText, runtimeResources } from './resize.ts';
 import { RuntimeFailure } from './runtime-client.ts';
 import { containerNamed, podKey } from './types.ts';
 import type { PodVolumes } from './volumes.ts';
@@ -52,6 +55,7 @@ export class PodContainers {
 
   *sync(): Task<void> {
     const { pod, probes, termination } = this.#owner;
+    if (decideRestartAll(pod, this.#runtime)) yield* this.#removeForRestart();
     const actions = computePodActions(pod, this.#runtime, {
       livenessFailed: probes.livenessFailed,
       startupFailed: probes.startupFailed,
@@ -75,21 +79,23 @@ export class PodContainers {
     const sandboxId = actions.createSandbox ? yield* this.#createSandbox(actions.attempt) : actions.sandboxId;
     if (sandboxId === undefined) return;
     const ip = pod.spec.hostNetwork === true ? (this.#kubelet.addresses[0] ?? '') : (readySandbox(this.#runtime)?.ip ?? '');
-    // As upstream, ephemeral containers start first, so that a pod whose containers fail can be debugged.
-    for (const container of actions.ephemeralToStart.flatMap((index) => pod.spec.ephemeralContainers?.[index] ?? [])) {
-      try {
-        yield* this.#start(container, sandboxId, ip);
-      } catch (error) {
-        // Its failure must not keep the others from starting.
-        if (!(error instanceof RuntimeFailure)) throw error;
-        this.#owner.requeueAfter(10_000);
-      }
-    }
     const due = [
+      // As upstream, ephemeral containers start first, so that a pod whose containers fail can be debugged.
+      ...actions.ephemeralToStart.map((index) => pod.spec.ephemeralContainers?.[index]),
       ...actions.initContainersToStart.map((index) => pod.spec.initContainers?.[index]),
       ...actions.containersToStart.map((index) => pod.spec.containers[index]),
     ];
-    for (const container of due) if (container !== undefined) yield* this.#start(container, sandboxId, ip);
+    let failure: RuntimeFailure | undefined;
+    for (const container of due) {
+      try {
+        if (container !== undefined) yield* this.#start(container, sandboxId, ip);
+      } catch (error) {
+        // One container's failure does not keep the others from starting.
+        if (!(error instanceof RuntimeFailure)) throw error;
+        failure = error;
+      }
+    }
+    if (failure !== undefined) throw failure;
   }
 
   *#start(container: Container, sandboxId: string, podIP: string): Task<void> {
@@ -98,6 +104,17 @@ export class PodContainers {
     if (id === undefined) return;
     yield* this.#removeOld(container);
     yield* this.#starter.runPostStart(pod, container, id);
+  }
+
+  /** Kills and removes all containers. The sandbox and the volumes stay. */
+  *#removeForRestart(): Task<void> {
+    const { containers } = this.#runtime;
+    for (const { id, metadata } of containers.filter(({ state }) => state === 'CONTAINER_RUNNING'))
+      yield* this.#owner.termination.kill({ id, name: metadata.name, message: '', reason: 'restart-all' });
+    for (const status of containers) yield* this.#remove(status);
+    // Upstream sees the removal at its next listing of the runtime.
+    yield* this.#host.clock.sleep(1000);
+    this.#owner.report.publish();
   }
 
   /** Stops everything that runs, so that the pod can start over. */
@@ -110,10 +127,12 @@ export class PodContainers {
         yield* this.#kubelet.runtime.call('RuntimeService/StopPodSandbox', { podSandboxId: sandbox.id });
   }
 
-  *#createSandbox(attempt: number): Task<string> {
+  /** Returns undefined if the pod's settings do not allow a sandbox. */
+  *#createSandbox(attempt: number): Task<string | undefined> {
     const { pod, uid } = this.#owner;
     try {
-      const config = makeSandboxConfig(this.#kubelet, pod, attempt);
+      let config = makeSandboxConfig(this.#kubelet, pod, attempt);
+      if (pod.spec.runtimeClassName) config = { ...config, runtimeHandler: yield* this.#findHandler(pod.spec.runtimeClassName) };
       const reply = yield* this.#kubelet.runtime.call('RuntimeService/RunPodSandbox', { config }, `RunPodSandbox ${podKey(pod)}`);
       // Wait for the runtime's sandbox event, because the containers need the pod's address.
       for (let n = 0; n < 50 && readySandbox(this.#runtime) === undefined; n++) yield* this.#host.clock.sleep(2);
@@ -121,12 +140,20 @@ export class PodContainers {
       this.#host.trace.emit<KubeletEvent>({ type: 'kubelet.sandbox-created', pod: podKey(pod), uid, sandbox: reply.podSandboxId, ip });
       return reply.podSandboxId;
     } catch (error) {
-      if (error instanceof RuntimeFailure) {
-        this.#kubelet.record(pod, 'Warning', 'FailedCreatePodSandBox', `Failed to create pod sandbox: ${error.message}`);
-        this.#host.trace.emit<KubeletEvent>({ type: 'kubelet.sandbox-failed', pod: podKey(pod), uid, message: error.message });
-      }
-      throw error;
+      if (!(error instanceof RuntimeFailure || error instanceof ConfigError || isRequestError(error))) throw error;
+      this.#kubelet.record(pod, 'Warning', 'FailedCreatePodSandBox', `Failed to create pod sandbox: ${error.message}`);
+      this.#host.trace.emit<KubeletEvent>({ type: 'kubelet.sandbox-failed', pod: podKey(pod), uid, message: error.message });
+      if (error instanceof RuntimeFailure) throw error;
+      this.#owner.requeueAfter(10_000);
+      return undefined;
     }
+  }
+
+  /** Throws ApiError or NetworkError. */
+  *#findHandler(runtimeClass: string): Task<string> {
+    const { client } = this.#kubelet;
+    if (client === undefined) throw new ConfigError(`RuntimeClass "${runtimeClass}" not found`);
+    return (yield* client.get<RuntimeClass>({ group: 'node.k8s.io', version: 'v1', resource: 'runtimeclasses' }, '', runtimeClass)).handler;
   }
 
   /** Resizes running containers to their spec if the node has room. Returns whether anything changed. */
@@ -139,13 +166,16 @@ export class PodContainers {
       return false;
     }
     if (decision.kind === 'pending') {
-      report.noteResize({ type: 'PodResizePending', reason: decision.reason, message: decision.message });
+      if (report.noteResize({ type: 'PodResizePending', reason: decision.reason, message: decision.message }))
+        kubelet.record(pod, 'Warning', `Resize${decision.reason}`, resizeText(decision.reason, pod, decision.message));
       if (decision.reason === 'Deferred') this.#owner.requeueAfter(10_000);
       return false;
     }
+    if (resources.condition?.type !== 'PodResizeInProgress') kubelet.record(pod, 'Normal', 'ResizeStarted', resizeText('started', pod));
     const problem = yield* this.#belowUsage(decision.resizes);
     if (problem !== undefined) {
-      report.noteResize({ type: 'PodResizeInProgress', reason: 'Error', message: problem });
+      if (report.noteResize({ type: 'PodResizeInProgress', reason: 'Error', message: problem }))
+        kubelet.record(pod, 'Warning', 'ResizeError', resizeText('error', pod, problem));
       this.#owner.requeueAfter(10_000);
       return false;
     }
@@ -170,6 +200,7 @@ export class PodContainers {
         );
     }
     report.noteResize(undefined);
+    kubelet.record(pod, 'Normal', 'ResizeCompleted', resizeText('completed', pod));
     return true;
   }
 

@@ -135,13 +135,14 @@ export class PodReport {
     if (this.#waiting.delete(container.name)) this.#version++;
   }
 
-  /** Sets the resize condition; undefined removes it. */
-  noteResize(condition: PodResources['condition']): void {
+  /** Sets the resize condition; undefined removes it. Returns whether it changed. */
+  noteResize(condition: PodResources['condition']): boolean {
     const { resources } = this.#subject;
-    if (sameJson(resources.condition, condition)) return;
+    if (sameJson(resources.condition, condition)) return false;
     resources.condition = condition;
     this.#version++;
     this.publish();
+    return true;
   }
 
   #set(status: PodStatus): void {

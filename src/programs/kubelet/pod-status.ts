@@ -3,7 +3,7 @@ import type { Container, ContainerState, ContainerStatus, Pod, PodCondition, Pod
 import { definedFields, nonEmpty, omitEmpty } from '../../api/meta/defined-fields.ts';
 import { formatTime, parseTime } from '../../api/meta/time.ts';
 import type { ContainerStatus as RuntimeStatus } from '../../wire/cri.ts';
-import { decideRestart } from './actions.ts';
+import { decideRestart, decideRestartAll, mayRestartAll, restartsAfter } from './actions.ts';
 import { latestContainer, type PodRuntime, previousContainer, readySandbox } from './pod-runtime.ts';
 import { isSidecar, type PodPhase } from './types.ts';
 
@@ -39,6 +39,7 @@ export function computePodStatus(inputs: StatusInputs): PodStatus {
     .map((container) => computeContainerStatus(inputs, container, 'ContainerCreating', false))
     .map((state) => ({ ...state, ready: false, started: false }));
   let phase = computePhase(pod, [...initContainerStatuses, ...containerStatuses], inputs.isTerminal);
+  if (!inputs.isTerminal && decideRestartAll(pod, runtime)) phase = 'Running';
   // A pod that has ended never lives again.
   if (old?.phase === 'Failed' || old?.phase === 'Succeeded') phase = old.phase;
   if (inputs.failure !== undefined) phase = 'Failed';
@@ -90,6 +91,12 @@ function computeContainerStatus(inputs: StatusInputs, container: Container, wait
     ...(inputs.old?.ephemeralContainerStatuses ?? []),
   ].find((each) => each.name === container.name);
   const extras = computeExtras(container);
+  if (status === undefined && known?.containerID !== undefined && !inputs.isTerminal && mayRestartAll(pod)) {
+    const why = { reason: 'RestartingAllContainers', message: 'The container is removed because RestartAllContainers in place' };
+    const { containerID: _removed, ...rest } = known;
+    const lastState = { terminated: { ...why, exitCode: 137, startedAt: null, finishedAt: null } };
+    return { ...rest, state: { waiting: why }, lastState, ready: false, started: false, restartCount: known.restartCount + 1 };
+  }
   if (status === undefined) {
     const state = stateOfLostContainer(inputs, container, known) ?? {
       waiting: inputs.waiting.get(container.name) ?? { reason: waitingReason },
@@ -203,18 +210,19 @@ function computePhase(pod: Pod, statuses: readonly ContainerStatus[], isTerminal
   for (const { name } of pod.spec.containers) counts[containerProgress(byName.get(name))]++;
   const { unknown, running, waiting, succeeded, ended } = counts;
   const stopped = succeeded + ended;
-  const policy = pod.spec.restartPolicy ?? 'Always';
-  if (inits.includes('failed') && policy === 'Never') return 'Failed';
+  const comesBack = (container: Container): boolean => {
+    const exitCode = byName.get(container.name)?.state.terminated?.exitCode;
+    return exitCode === undefined || restartsAfter(pod, container, exitCode);
+  };
+  if (pod.spec.initContainers?.some((container, at) => inits[at] === 'failed' && !comesBack(container)) === true) return 'Failed';
   const hasStartedRegular = running + stopped > 0;
   if (inits.includes('pending') && !hasStartedRegular && !isTerminal) return 'Pending';
   if (waiting > 0 && !isTerminal) return 'Pending';
   if (running > 0 && unknown === 0) return 'Running';
   if (running === 0 && stopped > 0 && unknown === 0) {
     if (isTerminal) return stopped === succeeded && waiting === 0 ? 'Succeeded' : 'Failed';
-    if (policy === 'Always') return 'Running';
-    if (stopped === succeeded) return 'Succeeded';
-    if (policy === 'Never') return 'Failed';
-    return 'Running';
+    if (pod.spec.containers.some(comesBack)) return 'Running';
+    return stopped === succeeded ? 'Succeeded' : 'Failed';
   }
   return isTerminal && waiting > 0 ? 'Failed' : 'Pending';
 }
@@ -231,17 +239,13 @@ function computeConditions(
   const sandbox = readySandbox(runtime);
   const hasNetwork = sandbox !== undefined && (pod.spec.hostNetwork === true || sandbox.ip !== '');
   const containersReady = computeReadiness(pod, regulars, inits, phase);
-  const gates = (pod.spec.readinessGates ?? []).filter(
-    (gate) => pod.status?.conditions?.find((condition) => condition.type === gate.conditionType)?.status !== 'True',
-  );
-  let ready: Verdict = containersReady;
-  if (containersReady.status === 'True' && gates.length > 0) {
-    ready = {
-      status: 'False',
-      reason: 'ReadinessGatesNotReady',
-      message: gates.map((gate) => `corresponding condition of pod readiness gate "${gate.conditionType}" does not exist.`).join(', '),
-    };
-  }
+  const gates = (pod.spec.readinessGates ?? []).flatMap(({ conditionType }) => {
+    const status = pod.status?.conditions?.find(({ type }) => type === conditionType)?.status;
+    if (status === undefined) return [`corresponding condition of pod readiness gate "${conditionType}" does not exist.`];
+    return status === 'True' ? [] : [`the status of pod readiness gate "${conditionType}" is not "True", but ${status}`];
+  });
+  const isGated = containersReady.status === 'True' && gates.length > 0;
+  const ready: Verdict = isGated ? { status: 'False', reason: 'ReadinessGatesNotReady', message: gates.join(', ') } : containersReady;
   const wanted: [string, Verdict][] = [
     ['PodReadyToStartContainers', { status: hasNetwork ? 'True' : 'False' }],
     ['Initialized', computeInitialized(pod, inits, regulars, phase)],

@@ -1,9 +1,9 @@
 // Terminates a pod's containers: preStop hook, SIGTERM, the grace period, SIGKILL. Sidecars stop last.
 import type { Container, Pod } from '../../api/generated/core-v1.ts';
-import type { Task } from '../../kernel/task.ts';
+import type { Task, TaskHandle } from '../../kernel/task.ts';
 import type { ContainerToKill } from './actions.ts';
 import type { KubeletEvent } from './events.ts';
-import { runHandler } from './handlers.ts';
+import { runHook } from './handlers.ts';
 import type { Kubelet } from './kubelet.ts';
 import type { PodRuntime } from './pod-runtime.ts';
 import { RuntimeFailure } from './runtime-client.ts';
@@ -35,13 +35,14 @@ export class PodTermination {
   }
 
   #grace(kill: ContainerToKill): number {
+    if (kill.reason === 'restart-all') return 0;
     const container = containerNamed(this.#target.pod, kill.name);
     const own = probeGraceSeconds(container, kill);
     return own ?? this.graceSeconds ?? this.#target.pod.spec.terminationGracePeriodSeconds ?? 30;
   }
 
-  /** Ends one container; returns when it has ended. Throws RuntimeFailure. */
-  *kill(kill: ContainerToKill): Task<void> {
+  /** Ends one container; returns when it has ended. SIGTERM waits for `earlier`, within the grace period. Throws RuntimeFailure. */
+  *kill(kill: ContainerToKill, earlier: readonly TaskHandle[] = []): Task<void> {
     const graceSeconds = this.#grace(kill);
     const { pod, uid } = this.#target;
     const container = containerNamed(pod, kill.name);
@@ -54,15 +55,16 @@ export class PodTermination {
       container: kill.name,
       message,
     });
-    let left = graceSeconds;
+    const { clock, tasks } = this.#kubelet.host;
+    const startedMs = clock.nowMs();
+    const leftMs = (): number => startedMs + graceSeconds * 1000 - clock.nowMs();
     const hook = container?.lifecycle?.preStop;
-    if (hook !== undefined && container !== undefined && left > 0) {
-      const { clock, tasks } = this.#kubelet.host;
-      const startedMs = clock.nowMs();
-      const done = yield* tasks.timeout(left * 1000, runHandler(this.#kubelet, pod, container, hook, kill.id, left * 1000));
-      if (done !== undefined && !done.success) this.#kubelet.record(pod, 'Warning', 'FailedPreStopHook', `PreStopHook failed`, kill.name);
-      left -= Math.floor((clock.nowMs() - startedMs) / 1000);
+    if (hook !== undefined && container !== undefined && graceSeconds > 0) {
+      const problem = yield* tasks.timeout(leftMs(), runHook(this.#kubelet, pod, container, hook, kill.id));
+      if (problem !== undefined) this.#kubelet.record(pod, 'Warning', 'FailedPreStopHook', 'PreStopHook failed', kill.name);
     }
+    for (const other of earlier) if (leftMs() > 0) yield* tasks.timeout(leftMs(), other.join());
+    const left = graceSeconds - Math.floor((clock.nowMs() - startedMs) / 1000);
     const timeoutSeconds = graceSeconds === 0 ? 0 : Math.max(left, minSeconds);
     yield* this.#kubelet.runtime.call(
       'RuntimeService/StopContainer',
@@ -93,19 +95,19 @@ export class PodTermination {
       const created = this.#runtime.containers.filter((each) => each.state === 'CONTAINER_CREATED');
       for (const each of created) yield* runtime.call('RuntimeService/RemoveContainer', { containerId: each.id });
       if (running.length === 0) break;
-      // Sidecars outlive the containers that they serve, and end in reverse order.
+      // Sidecars outlive the containers that they serve, and end in reverse order. All share one grace period.
       const regular = running.filter((each) => !sidecarNames.includes(each.metadata.name));
-      const last = sidecarNames.findLast((name) => running.some((each) => each.metadata.name === name));
-      const batch = regular.length > 0 ? regular : running.filter((each) => each.metadata.name === last);
-      const handles = batch.map((each) =>
-        host.tasks.spawn(
-          `kill ${each.metadata.name}`,
-          this.#killQuietly({ id: each.id, name: each.metadata.name, message: '', reason: 'pod' }),
-        ),
-      );
+      const sidecars = sidecarNames.flatMap((name) => running.filter((each) => each.metadata.name === name)).reverse();
+      const handles: TaskHandle[] = [];
+      const failures: RuntimeFailure[] = [];
+      for (const { id, metadata } of [...regular, ...sidecars]) {
+        const kill = { id, name: metadata.name, message: '', reason: 'pod' } as const;
+        const earlier = sidecarNames.includes(metadata.name) ? [...handles] : [];
+        handles.push(host.tasks.spawn(`kill ${metadata.name}`, this.#killQuietly(kill, earlier, failures)));
+      }
       for (const handle of handles) yield* handle.join();
-      if (batch.some((each) => this.#runtime.containers.find((now) => now.id === each.id)?.state === 'CONTAINER_RUNNING'))
-        yield* host.clock.sleep(200);
+      if (failures[0] !== undefined) throw failures[0];
+      if (this.#runtime.containers.some((each) => each.state === 'CONTAINER_RUNNING')) yield* host.clock.sleep(200);
     }
     for (const sandbox of this.#runtime.sandboxes) {
       if (sandbox.state === 'SANDBOX_READY')
@@ -113,11 +115,13 @@ export class PodTermination {
     }
   }
 
-  *#killQuietly(kill: ContainerToKill): Task<void> {
+  *#killQuietly(kill: ContainerToKill, earlier: readonly TaskHandle[], failures: RuntimeFailure[]): Task<void> {
     try {
-      yield* this.kill(kill);
+      yield* this.kill(kill, earlier);
     } catch (error) {
       if (!(error instanceof RuntimeFailure)) throw error;
+      const message = `failed to "KillContainer" for "${kill.name}" with KillContainerError: ${JSON.stringify(error.message)}`;
+      failures.push(new RuntimeFailure(error.code, message));
     }
   }
 }

@@ -4,6 +4,7 @@ import type { Latch, Mailbox, PrivilegedHost } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { ContainerEvent, ContainerStatus } from '../../wire/cri.ts';
 import { decideAdmission, type Refusal } from './admission.ts';
+import { decideDns } from './dns-config.ts';
 import type { KubeletEvent } from './events.ts';
 import type { Kubelet } from './kubelet.ts';
 import { PodContainers, type PodOwner } from './pod-containers.ts';
@@ -11,6 +12,7 @@ import { PodReport, type ReportedPod } from './pod-report.ts';
 import { latestContainer, type PodRuntime } from './pod-runtime.ts';
 import { remainingDeadlineMs } from './pod-status.ts';
 import { PodTermination } from './pod-termination.ts';
+import { decideVictims } from './preemption.ts';
 import { PodProbes } from './probes.ts';
 import { PodResources } from './resize.ts';
 import { RuntimeFailure } from './runtime-client.ts';
@@ -38,7 +40,8 @@ export class PodWorker implements PodOwner, ReportedPod {
   #isRejected = false;
   /** The time of the next sync if no event comes first. */
   #nextMs = Infinity;
-  #isRemountDue = false;
+  /** When the volumes' contents are refreshed next. */
+  #remountAtMs = Infinity;
 
   constructor(
     kubelet: Kubelet,
@@ -103,10 +106,10 @@ export class PodWorker implements PodOwner, ReportedPod {
     // The kubelet's own status patches come back through the watch. Only other changes need a sync.
     const isSameSpec =
       pod.spec === before.spec || (pod.metadata.generation !== undefined && pod.metadata.generation === before.metadata.generation);
-    if (!isSameSpec && !sameJson(pod.spec, before.spec)) this.wake();
-    else if (pod.spec.readinessGates !== undefined && !sameJson(pod.status?.conditions, before.status?.conditions)) this.wake();
+    if (!isSameSpec && !sameJson(pod.spec, before.spec)) this.remountLater(0);
     else if (!sameJson(pod.metadata.labels, before.metadata.labels) || !sameJson(pod.metadata.annotations, before.metadata.annotations))
-      this.remountLater(this.#host.random.below(60_000));
+      this.remountLater(0);
+    else if (pod.spec.readinessGates !== undefined && !sameJson(pod.status?.conditions, before.status?.conditions)) this.wake();
   }
 
   /** Ends the pod as Failed, with the shortest grace period. `isDisruption`: the node is at fault, not the pod's own limit. */
@@ -123,8 +126,7 @@ export class PodWorker implements PodOwner, ReportedPod {
   }
 
   remountLater(delayMs: number): void {
-    this.#isRemountDue = true;
-    this.requeueAfter(delayMs);
+    this.#remountAtMs = Math.min(this.#remountAtMs, this.#host.clock.nowMs() + delayMs);
     this.wake();
   }
 
@@ -202,16 +204,26 @@ export class PodWorker implements PodOwner, ReportedPod {
     }
     if (runtime.containers.length > 0) this.#rememberProbes(runtime);
     else {
-      const refusal =
-        kubelet.eviction.admit(this.pod) ??
-        decideAdmission({
-          pod: this.pod,
-          node: kubelet.node(),
-          allocatable: kubelet.allocatable(),
-          others: kubelet.activePods(this.uid),
-        });
+      const refusal = kubelet.eviction.admit(this.pod) ?? (yield* this.#admit());
       if (refusal !== undefined && !this.#ending.isSet) this.#reject(refusal);
     }
+  }
+
+  /** Returns why the pod does not fit. A critical pod waits until the pods in its way have ended. */
+  *#admit(): Task<Refusal | undefined> {
+    const kubelet = this.#kubelet;
+    const inputs = { pod: this.pod, node: kubelet.node(), allocatable: kubelet.allocatable(), others: kubelet.activePods(this.uid) };
+    const refusal = decideAdmission(inputs);
+    if (refusal === undefined || this.#ending.isSet) return refusal;
+    const victims = decideVictims(inputs).flatMap(({ metadata }) => kubelet.workers.get(metadata.uid ?? '') ?? []);
+    const failure = { reason: 'Preempting', message: 'Preempted in order to admit critical pod' };
+    for (const victim of victims) {
+      kubelet.record(victim.pod, 'Warning', failure.reason, failure.message);
+      victim.report.fail(failure, true);
+      victim.#end();
+    }
+    while (victims.some((victim) => !victim.isTerminated)) yield* this.#host.clock.sleep(500);
+    return victims.length === 0 ? refusal : undefined;
   }
 
   #workerWithSameName(): PodWorker | undefined {
@@ -277,15 +289,15 @@ export class PodWorker implements PodOwner, ReportedPod {
     }
     this.volumes.acquire(pod);
     this.probes.start(pod);
-    if (!this.volumes.isMounted || this.#isRemountDue || this.volumes.refreshAtMs <= this.#host.clock.nowMs()) {
-      this.#isRemountDue = false;
+    const { clock } = this.#host;
+    if (!this.volumes.isMounted || Math.min(this.#remountAtMs, this.volumes.refreshAtMs) <= clock.nowMs()) {
+      this.#remountAtMs = Infinity;
       const retryMs = yield* this.#mount();
-      if (retryMs !== undefined) {
-        this.requeueAfter(retryMs);
-        return;
-      }
+      if (retryMs !== undefined && !this.volumes.isMounted) return this.requeueAfter(retryMs);
+      if (retryMs !== undefined) this.#remountAtMs = Math.min(this.#remountAtMs, clock.nowMs() + retryMs);
     }
-    if (this.volumes.refreshAtMs !== Infinity) this.requeueAfter(this.volumes.refreshAtMs - this.#host.clock.nowMs());
+    this.requeueAfter(Math.min(this.#remountAtMs, this.volumes.refreshAtMs) - clock.nowMs());
+    this.#warnOfSettings();
     try {
       if (yield* this.#containers.resize()) this.wake();
       yield* this.#containers.sync();
@@ -295,6 +307,21 @@ export class PodWorker implements PodOwner, ReportedPod {
     }
     this.report.publish();
     if (this.report.isOver) this.#end();
+  }
+
+  /** Settings that the kubelet cannot follow, but that do not stop the pod. */
+  #warnOfSettings(): void {
+    const { pod } = this;
+    const kubelet = this.#kubelet;
+    const missing = (pod.spec.imagePullSecrets ?? [])
+      .map(({ name = '' }) => name)
+      .filter((name) => name !== '' && kubelet.objects?.data('secret', pod.metadata.namespace ?? 'default', name) === undefined);
+    if (missing.length > 0) {
+      const message = `Unable to retrieve some image pull secrets (${missing.join(', ')}); attempting to pull the image may not succeed.`;
+      kubelet.record(pod, 'Warning', 'FailedToRetrieveImagePullSecret', message);
+    }
+    if (pod.spec.dnsConfig === undefined) return;
+    for (const { reason, message } of decideDns(kubelet.config, pod).warnings) kubelet.record(pod, 'Warning', reason, message);
   }
 
   /** The volume manager works in rounds: a new pod's volumes are mounted within about 0.3 s. */
@@ -325,6 +352,7 @@ export class PodWorker implements PodOwner, ReportedPod {
         return;
       } catch (error) {
         if (!(error instanceof RuntimeFailure)) throw error;
+        this.#kubelet.record(this.pod, 'Warning', 'FailedKillPod', `error killing pod: ${error.description}`);
         yield* this.#host.clock.sleep(2000);
       }
     }

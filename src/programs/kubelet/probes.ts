@@ -4,7 +4,7 @@ import type { Latch, Mailbox, PrivilegedHost } from '../../kernel/host.ts';
 import type { Task, TaskHandle } from '../../kernel/task.ts';
 import { Counter } from '../../wire/metrics.ts';
 import type { KubeletEvent } from './events.ts';
-import { type Attempt, runHandler } from './handlers.ts';
+import { type Attempt, runProbeHandler } from './handlers.ts';
 import type { Kubelet } from './kubelet.ts';
 import { latestContainer } from './pod-runtime.ts';
 import { isSidecar, podKey } from './types.ts';
@@ -217,6 +217,6 @@ function probeOf(container: Container, kind: ProbeKind): Probe | undefined {
 function* runProbe(kubelet: Kubelet, pod: Pod, container: Container, probe: Probe, containerId: string): Task<Attempt> {
   const host: PrivilegedHost = kubelet.host;
   const timeoutMs = (probe.timeoutSeconds ?? 1) * 1000;
-  const attempt = yield* host.tasks.timeout(timeoutMs + 50, runHandler(kubelet, pod, container, probe, containerId, timeoutMs));
+  const attempt = yield* host.tasks.timeout(timeoutMs + 50, runProbeHandler(kubelet, pod, container, probe, containerId, timeoutMs));
   return attempt ?? { success: false, output: 'context deadline exceeded' };
 }

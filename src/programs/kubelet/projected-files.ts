@@ -10,8 +10,15 @@ import { podField, resourceField } from './env.ts';
 import type { Kubelet } from './kubelet.ts';
 import type { VolumeSource } from './types.ts';
 
-/** A volume cannot be set up now. The message becomes a FailedMount event. */
-export class MountError extends Error {}
+/** A volume cannot be set up now. The message becomes a FailedMount event, whose first words name the step that failed. */
+export class MountError extends Error {
+  constructor(
+    message: string,
+    readonly step: 'lookup' | 'NewMounter initialization' | 'SetUp' = 'SetUp',
+  ) {
+    super(message);
+  }
+}
 
 /** Files by their path in the volume. A file without a mode gets the volume's default mode. */
 type CollectedFiles = Map<string, { readonly text: string; readonly mode: number | undefined; readonly uid?: number }>;
@@ -73,14 +80,16 @@ export class ProjectedFiles {
       if (source.optional === true) return;
       throw new MountError(`${kind} "${name}" not found`);
     }
-    if (source.items === undefined) {
+    if (source.items === undefined || source.items.length === 0) {
       for (const [key, text] of Object.entries(data)) files.set(key, { text, mode: undefined });
       return;
     }
     for (const item of source.items) {
       const value = data[item.key];
       if (value === undefined && source.optional !== true)
-        throw new MountError(`references non-existent ${kind === 'secret' ? 'secret' : 'config'} key: ${item.key}`);
+        throw new MountError(
+          `${kind === 'secret' ? 'references non-existent secret' : 'configmap references non-existent config'} key: ${item.key}`,
+        );
       if (value !== undefined) files.set(item.path, { text: value, mode: item.mode });
     }
   }
@@ -99,7 +108,7 @@ export class ProjectedFiles {
     const { client } = this.#kubelet;
     if (client === undefined) throw new MountError('failed to fetch token: cannot use TokenManager when kubelet is in standalone mode');
     const nowMs = this.#host.clock.wallMs();
-    const key = source.audience ?? '';
+    const key = `${source.audience ?? ''} ${source.expirationSeconds ?? ''}`;
     const known = this.#tokens.get(key);
     if (known !== undefined && known.refreshAtMs > nowMs) {
       this.refreshAtMs = Math.min(this.refreshAtMs, known.refreshAtMs - nowMs + this.#host.clock.nowMs());

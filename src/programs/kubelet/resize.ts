@@ -95,6 +95,13 @@ export function decideResize(
   return { kind: 'carry-out', pod, resizes };
 }
 
+/** The message of a resize event: what the pod's spec asks for, as JSON. */
+export function resizeText(stage: string, { metadata, spec }: Pod, error?: string): string {
+  const summary = ({ name, resources }: Container) => ({ name, resources: { limits: resources?.limits, requests: resources?.requests } });
+  const containers = { initContainers: spec.initContainers?.map(summary), containers: spec.containers.map(summary) };
+  return `Pod resize ${stage}: ${JSON.stringify({ ...containers, generation: metadata.generation ?? 0, error })}`;
+}
+
 const amountIn = (name: 'cpu' | 'memory', list: Readonly<Record<string, string>> | undefined): number => {
   if (list?.[name] === undefined) return 0;
   return name === 'cpu' ? milliValue(list[name]) : wholeValue(list[name]);

@@ -1,9 +1,7 @@
 // The kubelet's annotations and small questions about pods.
-import type { Container, LifecycleHandler, Pod, PodStatus, Probe, Volume, VolumeProjection } from '../../api/generated/core-v1.ts';
+import type { Container, Pod, PodStatus, Volume, VolumeProjection } from '../../api/generated/core-v1.ts';
 import { mirrorAnnotation } from '../../api/meta/well-known.ts';
 
-/** The action of a lifecycle hook or of a probe. */
-export type Handler = LifecycleHandler & Pick<Probe, 'grpc'>;
 /** A source of files: a whole volume, or one part of a projected volume. */
 export type VolumeSource = VolumeProjection & Pick<Volume, 'configMap' | 'secret' | 'downwardAPI'>;
 export type PodPhase = NonNullable<PodStatus['phase']>;

@@ -9,6 +9,7 @@ import type { Task, TaskHandle } from '../../kernel/task.ts';
 import type { ContainerConfig, Mount } from '../../wire/cri.ts';
 import { ConfigError, expand } from './env.ts';
 import type { KubeletEvent } from './events.ts';
+import { isOnDisk, prepareHostPath } from './host-path.ts';
 import { hostsFileOf } from './hosts-file.ts';
 import type { Kubelet } from './kubelet.ts';
 import { referencesOf } from './object-cache.ts';
@@ -54,30 +55,37 @@ export class PodVolumes {
     this.#kubelet.objects.acquire(this.#uid, pod.metadata.namespace ?? 'default', referencesOf(pod));
   }
 
-  /** Mounts all volumes, or refreshes their contents. Returns the backoff in milliseconds after a failure, else undefined. */
+  /** The folder of a mounted volume. */
+  folderOf(volume: string): string | undefined {
+    return this.#folders.get(volume);
+  }
+
+  /**
+   * Mounts the volumes that a container uses, or refreshes their contents. Returns the backoff in milliseconds after a failure, else
+   * undefined. A volume that cannot be refreshed stays mounted with its old contents.
+   */
   *mount(pod: Pod): Task<number | undefined> {
     this.acquire(pod);
-    try {
-      const { objects } = this.#kubelet;
-      if (objects !== undefined && !(yield* objects.waitFor(this.#uid, 60_000)))
-        throw new MountError('failed to sync configmap cache: timed out waiting for the condition');
-      this.#projected.refreshAtMs = Infinity;
-      for (const volume of pod.spec.volumes ?? []) {
-        try {
-          this.#folders.set(volume.name, yield* this.#mountOne(pod, volume));
-        } catch (error) {
-          if (error instanceof MountError || isRequestError(error))
-            throw new MountError(`MountVolume.SetUp failed for volume "${volume.name}" : ${error.message}`);
-          throw error;
-        }
+    const { objects } = this.#kubelet;
+    const isSynced = objects === undefined || (yield* objects.waitFor(this.#uid, 60_000));
+    this.#projected.refreshAtMs = Infinity;
+    let hasFailed = false;
+    for (const volume of pod.spec.volumes ?? []) {
+      if (!isUsed(pod, volume.name)) continue;
+      // Events name a claim's volume as the PersistentVolume is named.
+      const source = { name: volume.name };
+      try {
+        if (!isSynced) throw new MountError('failed to sync configmap cache: timed out waiting for the condition');
+        this.#folders.set(volume.name, yield* this.#mountOne(pod, volume, source));
+      } catch (error) {
+        if (!(error instanceof MountError || isRequestError(error))) throw error;
+        hasFailed = true;
+        const message = failureText(source.name, error);
+        this.#kubelet.record(pod, 'Warning', 'FailedMount', message);
+        this.#host.trace.emit<KubeletEvent>({ type: 'kubelet.mount-failed', pod: podKey(pod), uid: this.#uid, message });
       }
-    } catch (error) {
-      if (!(error instanceof MountError)) throw error;
-      this.#kubelet.record(pod, 'Warning', 'FailedMount', error.message);
-      this.#host.trace.emit<KubeletEvent>({ type: 'kubelet.mount-failed', pod: podKey(pod), uid: this.#uid, message: error.message });
-      this.#failures++;
-      return Math.min(500 * (1 << Math.min(this.#failures - 1, 8)), 122_000);
     }
+    if (hasFailed) return Math.min(500 * (1 << Math.min(this.#failures++, 8)), 122_000);
     this.#failures = 0;
     if (!this.isMounted) {
       this.isMounted = true;
@@ -109,8 +117,8 @@ export class PodVolumes {
     const mounts: Mount[] = [];
     for (const mount of container.volumeMounts ?? []) {
       const folder = this.#folders.get(mount.name);
-      if (folder === undefined) continue;
-      const isReadOnly = mount.readOnly === true;
+      if (folder === undefined) throw new ConfigError(`cannot find volume "${mount.name}" to mount into container "${container.name}"`);
+      const isReadOnly = mount.readOnly === true || isReadOnlyVolume(pod, mount.name);
       const subPath =
         mount.subPathExpr === undefined || mount.subPathExpr === '' ? (mount.subPath ?? '') : expandSubPath(mount.subPathExpr, env);
       const image = imageOf(pod, mount.name)?.reference;
@@ -171,28 +179,28 @@ export class PodVolumes {
     if (this.#host.disk.read(path) !== text) this.#host.disk.write(path, text);
   }
 
-  *#mountOne(pod: Pod, volume: Volume): Task<string> {
+  *#mountOne(pod: Pod, volume: Volume, source: { name: string }): Task<string> {
     const folder = (type: string): string => `${podFolder(this.#uid)}/volumes/kubernetes.io~${type}/${volume.name}`;
     if (volume.hostPath !== undefined) {
-      const { path, type } = volume.hostPath;
-      if (type === 'File' && this.#host.disk.read(path) === undefined)
-        throw new MountError(`hostPath type check failed: ${path} is not a file`);
-      // /tmp is world-writable and sticky, as on every distribution.
-      if (path === '/tmp' && this.#host.disk.attributes(path).mode === undefined) this.#host.disk.setAttributes(path, { mode: 0o1777 });
-      else if ((type === 'DirectoryOrCreate' || type === '' || type === undefined) && !this.#host.disk.exists(path))
-        this.#host.disk.setAttributes(path, { mode: 0o755 });
-      return path;
+      prepareHostPath(this.#host.disk, volume.hostPath);
+      return volume.hostPath.path;
     }
     // The runtime mounts image volumes. The image is pulled before the container starts.
     if (volume.image !== undefined) return '';
-    if (volume.persistentVolumeClaim !== undefined) return yield* this.#mountClaim(pod, volume.persistentVolumeClaim.claimName);
-    if (volume.ephemeral !== undefined) return yield* this.#mountClaim(pod, `${pod.metadata.name}-${volume.name}`);
+    if (volume.persistentVolumeClaim !== undefined) return yield* this.#mountClaim(pod, volume.persistentVolumeClaim.claimName, source);
+    if (volume.ephemeral !== undefined) return yield* this.#mountClaim(pod, `${pod.metadata.name}-${volume.name}`, source);
     if (volume.configMap !== undefined) return yield* this.#writeFiles(pod, volume, folder('configmap'));
     if (volume.secret !== undefined) return yield* this.#writeFiles(pod, volume, folder('secret'));
     if (volume.downwardAPI !== undefined) return yield* this.#writeFiles(pod, volume, folder('downward-api'));
     if (volume.projected !== undefined) return yield* this.#writeFiles(pod, volume, folder('projected'));
     if (volume.emptyDir !== undefined) return this.#makeEmptyFolder(pod, folder('empty-dir'), volume.emptyDir);
-    throw new MountError(`no volume plugin matched name: ${Object.keys(volume).find((key) => key !== 'name') ?? ''}`);
+    if (volume.nfs !== undefined) throw new MountError(missingNfsClient(volume.nfs, folder('nfs')));
+    if (volume.csi !== undefined)
+      throw new MountError(
+        'kubernetes.io/csi: mounter.SetUpAt failed to get CSI client: ' +
+          `driver name ${volume.csi.driver} not found in the list of registered CSI drivers`,
+      );
+    throw new MountError(`failed to get Plugin from volumeSpec for volume "${volume.name}" err=no volume plugin matched`, 'lookup');
   }
 
   /** Writes the volume's files into `path`, and removes those whose key is gone. */
@@ -204,6 +212,7 @@ export class PodVolumes {
       this.#write(file, text);
       this.#setOwnership(pod, file, mode ?? defaultMode, uid);
     }
+    if (files.size === 0) this.#host.disk.setAttributes(path, { mode: 0o777 });
     for (const old of this.#files) {
       if (!old.startsWith(`${path}/`) || files.has(old.slice(path.length + 1))) continue;
       this.#host.disk.remove(old);
@@ -239,20 +248,30 @@ export class PodVolumes {
     this.#host.disk.setAttributes(path, definedFields({ mode: gid === undefined ? mode : mode | 0o440, gid, uid }));
   }
 
-  /** Mounts the volume of a bound claim: a CSI disk, a hostPath or a local volume. */
-  *#mountClaim(pod: Pod, claimName: string): Task<string> {
+  /** The PersistentVolume of a bound claim. Throws MountError. */
+  *#findVolume(namespace: string, claimName: string): Task<PersistentVolume> {
     const { client } = this.#kubelet;
-    if (client === undefined) throw new MountError('persistent volume claims need an API server');
-    const claim = yield* client.get<PersistentVolumeClaim>(refs.claims, pod.metadata.namespace ?? 'default', claimName);
-    const volumeName = claim.spec?.volumeName;
-    if (volumeName === undefined || claim.status?.phase !== 'Bound')
-      throw new MountError(`PVC ${pod.metadata.namespace ?? 'default'}/${claimName} is not bound`);
-    const volume = yield* client.get<PersistentVolume>(refs.volumes, '', volumeName);
+    const refuse = (why: string): MountError => new MountError(`error processing PVC ${namespace}/${claimName}: ${why}`, 'lookup');
+    if (client === undefined) throw refuse('the kubelet runs without an API server');
+    try {
+      const { spec, status } = yield* client.get<PersistentVolumeClaim>(refs.claims, namespace, claimName);
+      if (spec.volumeName === undefined || status?.phase !== 'Bound') throw refuse('PVC is not bound');
+      return yield* client.get<PersistentVolume>(refs.volumes, '', spec.volumeName);
+    } catch (error) {
+      throw isRequestError(error) ? refuse(`failed to fetch PVC from API server: ${error.message}`) : error;
+    }
+  }
+
+  /** Mounts the volume of a bound claim, and writes its name into `source`. */
+  *#mountClaim(pod: Pod, claimName: string, source: { name: string }): Task<string> {
+    const volume = yield* this.#findVolume(pod.metadata.namespace ?? 'default', claimName);
+    const { name } = volume.metadata;
+    source.name = name;
+    const gid = pod.spec.securityContext?.fsGroup;
     if (volume.spec.csi !== undefined) {
       this.inUse = [...new Set([...this.inUse, uniqueVolumeName(volume.spec.csi)])];
       const folder = yield* waitForAttach(this.#kubelet, volume.spec.csi);
       if (folder === undefined) throw new MountError('timed out waiting for the volume to be attached');
-      const gid = pod.spec.securityContext?.fsGroup;
       // A new disk gets a file system of its full size.
       const { mode = 0o755, sizeBytes = wholeValue(volume.spec.capacity?.['storage']) } = this.#host.disk.attributes(folder);
       this.#host.disk.setAttributes(folder, gid === undefined ? { mode, sizeBytes } : { mode: mode | 0o2770, gid, sizeBytes });
@@ -261,30 +280,57 @@ export class PodVolumes {
         this.#expanders.set(claimName, this.#host.tasks.spawn('expand', keepExpanded(this.#kubelet, pod, claimName, folder)));
       return folder;
     }
-    if (volume.spec?.hostPath !== undefined) return yield* this.#mountOne(pod, { name: volumeName, hostPath: volume.spec.hostPath });
-    const path = volume.spec?.local?.path;
-    if (path !== undefined && !this.#host.disk.exists(path))
-      throw new MountError(`local volume "${volumeName}": path "${path}" does not exist`);
-    if (path !== undefined) return path;
-    throw new MountError(`no volume plugin matched name: ${Object.keys(volume.spec ?? {}).join(',')}`);
+    const { hostPath, nfs, local } = volume.spec;
+    if (local === undefined) return yield* this.#mountOne(pod, { name, ...definedFields({ hostPath, nfs }) }, source);
+    const { disk } = this.#host;
+    if (!isOnDisk(disk, local.path)) throw new MountError(`path "${local.path}" does not exist`, 'NewMounter initialization');
+    // Unlike a hostPath, a local volume is handed to the pod's fsGroup.
+    if (gid !== undefined) disk.setAttributes(local.path, { mode: (disk.attributes(local.path).mode ?? 0o755) | 0o2770, gid });
+    return local.path;
   }
 }
+
+function isUsed({ spec }: Pod, volume: string): boolean {
+  const uses = ({ volumeMounts, volumeDevices }: Container): boolean =>
+    volumeMounts?.some(({ name }) => name === volume) === true || volumeDevices?.some(({ name }) => name === volume) === true;
+  return spec.containers.some(uses) || spec.initContainers?.some(uses) === true || spec.ephemeralContainers?.some(uses) === true;
+}
+
+/** The files that the kubelet writes are always mounted read-only. */
+function isReadOnlyVolume({ spec }: Pod, name: string): boolean {
+  const volume = spec.volumes?.find((each) => each.name === name);
+  const written = volume?.configMap ?? volume?.secret ?? volume?.downwardAPI ?? volume?.projected;
+  return written !== undefined || volume?.persistentVolumeClaim?.readOnly === true;
+}
+
+function failureText(volume: string, error: Error): string {
+  const step = error instanceof MountError ? error.step : 'SetUp';
+  if (step !== 'lookup') return `MountVolume.${step} failed for volume "${volume}" : ${error.message}`;
+  return (
+    `Unable to attach or mount volumes: unmounted volumes=[${volume}], unattached volumes=[], ` +
+    `failed to process volumes=[${volume}]: ${error.message}`
+  );
+}
+
+/** The nodes do not have the package nfs-common. */
+const missingNfsClient = ({ server, path }: NonNullable<Volume['nfs']>, folder: string): string =>
+  `mount failed: exit status 32\nMounting command: mount\nMounting arguments: -t nfs ${server}:${path} ${folder}\n` +
+  `Output: mount: ${folder}: bad option; for several filesystems (e.g. nfs, cifs) you might need a /sbin/mount.<type> helper program.\n`;
 
 /** The image source of a volume, if it has one. */
 export function imageOf(pod: Pod, volume: string): Volume['image'] {
   return pod.spec.volumes?.find(({ name }) => name === volume)?.image;
 }
 
-/** As kubelet's makeMounts: every variable must be known, the result relative and without `..`. */
+/** As kubelet's makeMounts: every variable must have a value, the result relative and without `..`. */
 function expandSubPath(text: string, env: ReadonlyMap<string, string>): string {
   const missing: string[] = [];
   const expanded = expand(text, (name) => {
     const value = env.get(name);
-    if (value === undefined) missing.push(name);
+    if (value === undefined || value === '') missing.push(name);
     return value;
   });
-  if (missing.length > 0)
-    throw new ConfigError(`failed to prepare subPath for volumeMount: missing value for ${missing.map((name) => `"${name}"`).join(', ')}`);
+  if (missing.length > 0) throw new ConfigError(`missing value for ${[...new Set(missing)].sort().join(', ')}`);
   if (expanded.startsWith('/')) throw new ConfigError(`error SubPath \`${expanded}\` must not be an absolute path`);
   if (expanded.split('/').includes('..')) throw new ConfigError(`unable to provision SubPath \`${expanded}\`: must not contain '..'`);
   return expanded;
