@@ -44,9 +44,11 @@ function hasType(disk: Disk, path: string, type: string): boolean {
   if (disk.read(path) !== undefined) return type === 'File';
   const withoutVar = (socket: string): string => socket.replace(/^(unix:)?(\/var)?/, '');
   const owner = Object.values(runtimes).find(({ socket }) => withoutVar(socket) === withoutVar(path));
-  // Docker runs on top of containerd.
-  const { name } = installedRuntime(disk);
-  if (owner !== undefined) return type === 'Socket' && (owner.name === name || (owner.name === 'containerd' && name === 'docker'));
+  if (owner !== undefined) {
+    // Docker runs on top of containerd.
+    const { name } = installedRuntime(disk);
+    return type === 'Socket' && (owner.name === name || (owner.name === 'containerd' && name === 'docker'));
+  }
   if (type === 'Directory') return isOnDisk(disk, path);
   return !disk.exists(path) && ofDistribution.test(path);
 }

@@ -40,17 +40,18 @@ describe('the termination of a pod', () => {
     world.run(60_000);
     expect(marks.at(-1)).toBe('a ended 8 s');
   });
-  const sidecars = [web('s1'), web('s2')].map((each) => ({ ...each, restartPolicy: 'Always' }));
+  const sidecars = [web('s1'), stubborn('s2')].map((each) => ({ ...each, restartPolicy: 'Always' }));
   it('takes sidecars last, the last one first', () => {
-    const { world, marks } = endOf({ initContainers: sidecars, containers: [web('a')] });
+    const plain = (name: string) => ({ name, image: 'registry.k8s.io/pause:3.10.1', imagePullPolicy: 'IfNotPresent' });
+    const { world, marks } = endOf({
+      initContainers: [sidecars[0], { ...plain('s2'), restartPolicy: 'Always' }],
+      containers: [plain('a')],
+    });
     world.run(60_000);
     expect(marks.map((mark) => mark.replace(/ \d+ s/, '')).join()).toBe('a SIGTERM,a ended,s2 SIGTERM,s2 ended,s1 SIGTERM,s1 ended');
   });
   it('signals all sidecars at once when the grace period is used up', () => {
-    const { world, marks } = endOf(
-      { initContainers: [sidecars[0], stubborn('s2', { restartPolicy: 'Always' })], containers: [stubborn('a')] },
-      4,
-    );
+    const { world, marks } = endOf({ initContainers: sidecars, containers: [stubborn('a')] }, 4);
     world.run(60_000);
     expect(marks).toEqual(expect.arrayContaining(['s1 SIGTERM 4 s', 's2 SIGTERM 4 s', 's2 SIGKILL 6 s']));
   });
