@@ -84,6 +84,12 @@ describe("a node's tools", () => {
     ['ssh w1-k8s sysctl net.ipv4.ip_forward', /^net.ipv4.ip_forward = 1\n$/],
     ['ssh w1-k8s "cat /var/log/pods/*/kube-proxy/0.log"', /^2026-\S+Z stderr F I0101 /],
     ['ssh w1-k8s ip route get 192.168.1.77', /^192.168.1.77 dev eth0 src 192.168.1.101\n$/],
+    ['ssh w1-k8s route -n', /^0.0.0.0 +192.168.1.1 +0.0.0.0 +UG +0 +0 +0 eth0$/m],
+    [
+      'ssh w1-k8s ifconfig eth0',
+      /^eth0: flags=4163<UP,BROADCAST,RUNNING,MULTICAST> {2}mtu 1500\n +inet 192.168.1.101 {2}netmask 255.255.255.0\n/,
+    ],
+    ['ssh w1-k8s journalctl -k', /^Jan 01 00:00:00 w1-k8s kernel: Linux version .*\n$/],
     ['ssh w1-k8s iptables -t nat -S POSTROUTING', /^-P POSTROUTING ACCEPT\n-A POSTROUTING .* -j KUBE-POSTROUTING\n$/],
     ['kubectl get --raw /api/v1/nodes/w1-k8s/proxy/configz', /^\{"kubeletconfig":.*"maxPods":110/],
   ])('%s', (line, pattern) => expect(shell(line)).toMatch(pattern));

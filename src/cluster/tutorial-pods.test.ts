@@ -62,9 +62,16 @@ it("another vendor's build of a known server listens on its usual port", () =>
 it.each([
   { image: 'busybox', args: ['sh', '-c', 'tail /dev/zero'] },
   { image: 'vish/stress', args: ['-mem-total', '150Mi'] },
-])('$args is killed at its memory limit', (container) =>
-  expect(statusOf(start({ ...container, resources: { limits: { memory: '100Mi' } } }))).toBe('0/1 OOMKilled'),
-);
+])('$args is killed at its memory limit', (container) => {
+  const pod = start({ ...container, resources: { limits: { memory: '100Mi' } } });
+  expect(statusOf(pod)).toBe('0/1 OOMKilled');
+  expect(sh(`ssh $(kubectl get pod ${pod} -o jsonpath={.spec.nodeName}) dmesg`)).toMatch(/\] Memory cgroup out of memory: Killed process/);
+});
+
+it.each([
+  ['httpd', 'httpd', /^Server version: Apache\/2\.4/],
+  ['wordpress', 'php', /^PHP 8\./],
+])('%s has %s -v', (image, program, text) => expect(sh(`kubectl logs ${start({ image, command: [program, '-v'] })}`)).toMatch(text));
 
 it("nginx's entry point runs the pod's arguments", () =>
   expect(sh(`kubectl logs ${start({ image: 'nginx', args: ['/bin/sh', '-c', 'echo mine; sleep 999'] })}`)).toBe('mine\n'));
@@ -99,5 +106,7 @@ it.each([
   ['cd /tmp; echo a > a; echo b > b; diff a a && diff a b; echo $?', '--- a\n+++ b\n@@ -1 +1 @@\n-a\n+b\n1\n'],
   ['mkdir /www; echo hi > /www/index.html; httpd -p 8080 -h /www; sleep 1; wget -qO- localhost:8080', 'hi\n'],
   ['nslookup kubernetes.default', 'Name:\tkubernetes.default.svc.cluster.local\nAddress: 10.96.0.1\n'],
+  ['host kubernetes; host no-such', 'kubernetes.default.svc.cluster.local has address 10.96.0.1\nHost no-such not found: 3(NXDOMAIN)\n'],
+  ['curl -sS https://localhost:8080', 'curl: (35) TLS connect error: error:0A00010B:SSL routines::wrong version number'],
   ['dig +search kubernetes', 'status: NOERROR\n\n;; QUESTION SECTION:\n;kubernetes.default.svc.cluster.local.\tIN\tA\n'],
 ])('%s', (script, output) => expect(inBox(script)).toContain(output));

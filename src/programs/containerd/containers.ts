@@ -11,7 +11,7 @@ import type { ContainerdEvent } from './events.ts';
 import { mountImage } from './image-mount.ts';
 import { computeImageFacts, imageGroupsOf, imageUserOf, unpackNamedFiles } from './image-contents.ts';
 import { findImage, imageReference } from './image-store.ts';
-import { type LimitedContainer, MemoryLimits } from './memory-limits.ts';
+import { type LimitedContainer, logKill, MemoryLimits } from './memory-limits.ts';
 import { cgroupOf, type ContainerRecord, containerPath, findProcess, rootOf, type SandboxRecord, unlimited } from './records.ts';
 import type { RecordStore } from './record-store.ts';
 import { RpcFailure } from './rpc-failure.ts';
@@ -326,6 +326,7 @@ export class Containers {
       const live = this.#liveOf(record.id);
       const kill = (): void => {
         live.isOutOfMemory = true;
+        if (live.handle !== undefined) logKill(this.#host, live.handle, record.argv0 ?? record.program);
         live.handle?.signal('SIGKILL');
       };
       limited.push({ limitBytes, usedBytes: live.handle?.usage.memoryBytes ?? 0, kill });

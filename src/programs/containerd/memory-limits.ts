@@ -1,11 +1,24 @@
 // The out-of-memory killer. It checks containers with a memory limit every second.
-import type { Host } from '../../kernel/host.ts';
+import type { Host, ProcessHandle } from '../../kernel/host.ts';
+import { DiskFull } from '../../kernel/machine/disk-full.ts';
 import type { Task } from '../../kernel/task.ts';
+import { type KernelMessage, kernelLog } from '../../wire/kernel-log.ts';
 
 export interface LimitedContainer {
   readonly limitBytes: number;
   readonly usedBytes: number;
   kill(): void;
+}
+
+/** Writes the kernel's line about a kill, without the figures that the simulation lacks. */
+export function logKill({ clock, disk }: Host, { pid, usage }: ProcessHandle, command: string): void {
+  const name = command.slice(command.lastIndexOf('/') + 1);
+  const text = `Memory cgroup out of memory: Killed process ${pid} (${name}) anon-rss:${Math.floor(usage.memoryBytes / 1024)}kB`;
+  try {
+    disk.append(kernelLog, { wallMs: clock.wallMs(), text } satisfies KernelMessage);
+  } catch (error) {
+    if (!(error instanceof DiskFull)) throw error;
+  }
 }
 
 export class MemoryLimits {

@@ -7,9 +7,13 @@ const documentRoot = '/usr/local/apache2/htdocs';
 
 export const httpd: Program = {
   name: 'httpd',
-  main(host) {
+  *main(host, args) {
+    if (args.includes('-v') || args.includes('-V')) {
+      host.output.write(`Server version: Apache/${host.env['HTTPD_VERSION'] ?? '2.4'} (Unix)\n`);
+      return 0;
+    }
     if (!host.disk.exists(documentRoot)) host.disk.write(`${documentRoot}/index.html`, '<html><body><h1>It works!</h1></body></html>\n');
-    return serveApp(
+    return yield* serveApp(
       host,
       [80],
       ({ path }) => answerWithFile(host, documentRoot, path),

@@ -6,6 +6,8 @@ import { fileTools } from './coreutils/file-tools.ts';
 import { compareTools } from './coreutils/compare-tools.ts';
 import { df, du } from './coreutils/df.ts';
 import { crictl } from './coreutils/crictl.ts';
+import { dmesg } from './coreutils/dmesg.ts';
+import { ifconfig, route } from './coreutils/net-tools.ts';
 import { htpasswd } from './coreutils/htpasswd.ts';
 import { journalctl } from './coreutils/journalctl.ts';
 import { networkTools } from './coreutils/network-tools.ts';
@@ -44,6 +46,9 @@ export const coreutils: readonly Program[] = [
   ...routingTools,
   crictl,
   journalctl,
+  dmesg,
+  ifconfig,
+  route,
   htpasswd,
   openssl,
   scp,

@@ -29,7 +29,7 @@ const interpreterNames =
 const interpreterNamed = (name: string): Program => ({
   name: imageProgram(name),
   *main(host, args) {
-    const version = host.env['TERRARIUM_VERSION'] ?? '1.0.0';
+    const version = host.env[`${name.toUpperCase()}_VERSION`] ?? host.env['TERRARIUM_VERSION'] ?? '1.0.0';
     const first = args[0];
     if (first === undefined) {
       // Without a program it reads standard input until the end.

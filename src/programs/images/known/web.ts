@@ -38,6 +38,8 @@ export const web: readonly KnownImage[] = [
     megabytes: 58,
     program: 'httpd',
     aliases: ['httpd-foreground'],
+    versionVariable: 'HTTPD_VERSION',
+    newest: '2.4.65',
   },
   {
     repository: 'docker.io/library/caddy',
@@ -114,7 +116,8 @@ export const web: readonly KnownImage[] = [
     tags: { versions: '4.0..4.9 5.0..5.9 6.0..6.9 7.0..7.1', flavours: [alpine, 'apache', 'fpm', 'cli', 'php[0-9.]+', 'beta'] },
     megabytes: 250,
     program: 'wordpress',
-    programs: ['wordpress', 'wp'],
+    programs: ['wordpress', 'wp', 'php'],
+    env: { PHP_VERSION: '8.3.28' },
     aliases: ['apache2-foreground'],
     wrapped: true,
     newest: '6.9.0',

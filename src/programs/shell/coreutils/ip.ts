@@ -9,10 +9,13 @@ import { clusterIps } from '../../../wire/service-rules.ts';
 import { osOf } from '../shell.ts';
 import { simple } from './applet.ts';
 
+/** The operating system, if the process sees the machine's own network. */
+const machineOf = (host: Host): OperatingSystem | undefined => (host.network.namespace === 'host' ? osOf(host) : undefined);
+
 export const ip = simple('ip', (host, args) => {
   const [what = 'addr', verb = '', ...rest] = args.filter((arg) => !arg.startsWith('-') && arg !== 'dev' && arg !== 'name');
   const os = osOf(host);
-  const machine = host.network.namespace === 'host' ? os : undefined;
+  const machine = machineOf(host);
   if (['add', 'del', 'delete', 'set', 'replace'].includes(verb)) {
     let problem: string | undefined = 'Operation not permitted';
     if (os !== undefined) problem = 'link'.startsWith(what) ? changeLink(host, verb, rest) : 'Operation not supported';
@@ -22,14 +25,14 @@ export const ip = simple('ip', (host, args) => {
     return 2;
   }
   if ('route'.startsWith(what)) {
-    const routes = machine === undefined ? podRoutes(host) : machineRoutes(host, machine);
+    const routes = routesOf(host);
     host.output.write(verb === 'get' ? findRoute(routes, rest[0] ?? '', host.network.address) : routes.map(routeText).join(''));
     return 0;
   }
   if ('address'.startsWith(what) || 'link'.startsWith(what))
     return showDevices(
       host,
-      listDevices(host, machine),
+      devicesOf(host),
       rest[0],
       'address'.startsWith(what),
       args.some((arg) => /^-br/.test(arg)),
@@ -90,6 +93,11 @@ const connected = (cidr: string, device: string): RouteLine => [
 ];
 const routeText = (line: RouteLine): string => `${line.join(' ').replace('0.0.0.0/0', 'default').replace('/32', '')}\n`;
 
+export function routesOf(host: Host): readonly RouteLine[] {
+  const machine = machineOf(host);
+  return machine === undefined ? podRoutes(host) : machineRoutes(host, machine);
+}
+
 function podRoutes({ network: { address, gateway } }: Host): readonly RouteLine[] {
   if (gateway === undefined)
     return [
@@ -131,7 +139,8 @@ interface Device {
   readonly master?: string;
 }
 
-function listDevices(host: Host, machine: OperatingSystem | undefined): readonly Device[] {
+export function devicesOf(host: Host): readonly Device[] {
+  const machine = machineOf(host);
   const up = { flags: 'BROADCAST,MULTICAST,UP,LOWER_UP', mtu: 1500, state: 'UP', addresses: [] } as const;
   // VXLAN takes 50 bytes of each packet.
   const tunnelled = { ...up, mtu: 1450 };

@@ -2,13 +2,17 @@
 import type { Host, JournalLine } from '../../../kernel/host.ts';
 import { osOf } from '../shell.ts';
 import { applet, getopt } from './applet.ts';
+import { kernelLines } from './dmesg.ts';
 import { formatDate } from './system-tools.ts';
 import { parseDurationMs } from '../../../client/flags.ts';
 
 /** `Jan 01 00:00:07 w1-k8s kubelet[103]: ...` */
 export function journalText(host: Host, lines: readonly JournalLine[]): string {
   return lines
-    .map(({ wallMs, source, pid, text }) => `${formatDate(wallMs, '%b %d %H:%M:%S')} ${host.hostname} ${source}[${pid}]: ${text}\n`)
+    .map(
+      ({ wallMs, source, pid, text }) =>
+        `${formatDate(wallMs, '%b %d %H:%M:%S')} ${host.hostname} ${source}${pid === 0 ? '' : `[${pid}]`}: ${text}\n`,
+    )
     .join('');
 }
 
@@ -29,14 +33,16 @@ export const journalctl = applet('journalctl', function* (host, args) {
   const sinceMs = host.clock.wallMs() - (parseDurationMs(`${amount}${letter}`) ?? Infinity);
   const wanted = (line: JournalLine): boolean => (unit === undefined || line.unit === unit) && line.wallMs >= sinceMs;
   const last = values.get('n') ?? values.get('lines');
-  const lines = os.journal().filter(wanted);
+  const read = (): readonly JournalLine[] => (flags.has('k') || flags.has('dmesg') ? kernelLines(host, os) : os.journal());
+  const lines = read().filter(wanted);
   const shown = lines.slice(-Number(last ?? (isFollowing ? 10 : lines.length)) || lines.length);
   host.output.write(shown.length === 0 ? '-- No entries --\n' : journalText(host, shown));
-  let newest = os.journal().at(-1);
+  let newest = read().at(-1);
   while (isFollowing) {
     yield* host.clock.sleep(200);
-    const journal = os.journal();
-    const fresh = journal.slice(newest === undefined ? 0 : journal.lastIndexOf(newest) + 1);
+    const journal = read();
+    const { wallMs, text } = newest ?? {};
+    const fresh = journal.slice(journal.findLastIndex((line) => line.wallMs === wallMs && line.text === text) + 1);
     newest = journal.at(-1);
     host.output.write(journalText(host, fresh.filter(wanted)));
   }

@@ -1,4 +1,4 @@
-// nslookup, dig, getent, ping, nc and telnet, and the list of all network tools.
+// nslookup, dig, host, getent, ping, nc and telnet, and the list of all network tools.
 import { NetworkError } from '../../../kernel/network/network-error.ts';
 import type { Connection, Host, Program } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
@@ -17,6 +17,10 @@ function* ask(host: Host, name: string, type: DnsQuery['type']): ReturnType<type
   const hasServer = serverOf(host) !== '127.0.0.1';
   return hasServer ? yield* lookUp(host, name, type) : { fullName: name.replace(/\.$/, ''), values: yield* resolve(host, name, type) };
 }
+
+/** As the tools of BIND say it. */
+const unreachableText = (host: Host, { isTimeout }: DnsError): string =>
+  `;; communications error to ${serverOf(host)}#53: ${isTimeout ? 'timed out' : 'connection refused'}\n;; no servers could be reached\n`;
 
 const nslookup = applet('nslookup', function* (host, args) {
   const operands = args.filter((arg) => !arg.startsWith('-'));
@@ -62,7 +66,7 @@ const dig = applet('dig', function* (host, args) {
   } catch (error) {
     if (!(error instanceof DnsError)) throw error;
     if (!error.isNotFound) {
-      host.output.write(';; communications error: timed out\n;; no servers could be reached\n');
+      host.output.write(unreachableText(host, error));
       return 9;
     }
   }
@@ -77,6 +81,27 @@ const dig = applet('dig', function* (host, args) {
   if (short) host.output.write(values.map((value) => `${value}\n`).join(''));
   else host.output.write(args.includes('+noall') ? answers : sections.join('\n'));
   return 0;
+});
+
+const hostCommand = applet('host', function* (host, args) {
+  const { values, operands } = getopt(args, 't:W:');
+  const [name] = operands;
+  if (name === undefined) {
+    host.output.error('Usage: host [-t type] hostname\n');
+    return 1;
+  }
+  const type = isAddress(name) ? 'PTR' : (values.get('t') ?? 'A').toUpperCase();
+  const asked = isAddress(name) ? `${reverseName(name)}.` : name;
+  const verb = { A: 'has address', PTR: 'domain name pointer', TXT: 'descriptive text' }[type] ?? `has ${type} record`;
+  try {
+    const found = yield* ask(host, asked, type as DnsQuery['type']);
+    for (const value of found.values) host.output.write(`${found.fullName} ${verb} ${value}\n`);
+    return 0;
+  } catch (error) {
+    if (!(error instanceof DnsError)) throw error;
+    host.output.write(error.isNotFound ? `Host ${asked} not found: 3(NXDOMAIN)\n` : unreachableText(host, error));
+    return 1;
+  }
 });
 
 /** There is no ICMP. An accepted or refused connection to port 7 counts as an echo reply. */
@@ -223,4 +248,4 @@ function reasonOf({ code }: NetworkError): string {
   return reasons[code] ?? 'Host is unreachable';
 }
 
-export const networkTools: readonly Program[] = [curl, wget, nslookup, dig, ping, nc, telnet, getent];
+export const networkTools: readonly Program[] = [curl, wget, nslookup, dig, hostCommand, ping, nc, telnet, getent];
