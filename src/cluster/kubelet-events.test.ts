@@ -6,19 +6,22 @@ import { laptopOf } from './testing/laptop.ts';
 const { world, sh, ask, pass, apply, until } = laptopOf(createCluster('single', { seed: 1 }).world);
 
 const pod = (name: string, container: string, spec = ''): string =>
-  `{apiVersion: v1, kind: Pod, metadata: {name: ${name}}, spec: {containers: [{name: c, image: "nginx:1.27", ${container}}], ${spec}}}\n---\n`;
+  `{apiVersion: v1, kind: Pod, metadata: {name: ${name}},
+  spec: {containers: [{name: c, image: "nginx:1.27", ${container}}], ${spec}}}\n---\n`;
 const mounted = 'volumeMounts: [{name: v, mountPath: /v}]';
 const volume = (source: string): string => `volumes: [{name: v, ${source}}]`;
 const eventsOf = (name: string): string =>
   sh(
-    `kubectl get events --field-selector involvedObject.name=${name} -o jsonpath='{range .items[*]}{.type} {.reason}: {.message}{"\\n"}{end}'`,
+    `kubectl get events --field-selector involvedObject.name=${name} ` +
+      `-o jsonpath='{range .items[*]}{.type} {.reason}: {.message}{"\\n"}{end}'`,
   );
 const statusOf = (name: string): string => sh(`kubectl get pod ${name} --no-headers`).split(/\s+/).slice(1, 3).join(' ');
 
 const creating = '0/1 ContainerCreating';
 const running = '1/1 Running';
 const fromFile = (key: string): string => `env: [{name: A, valueFrom: {fileKeyRef: {volumeName: v, path: env, key: ${key}}}}]`;
-const writesFile = `initContainers: [{name: i, image: "nginx:1.27", command: [sh, -c, "echo \\"K='a b'\\" > /v/env"], ${mounted}}], ${volume('emptyDir: {}')}`;
+const writesFile = `initContainers: [{name: i, image: "nginx:1.27", command: [sh, -c, "echo \\"K='a b'\\" > /v/env"], ${mounted}}],
+  ${volume('emptyDir: {}')}`;
 
 /** The container, the rest of the spec, the pod's status, and the text of its warning; '' if it has none. */
 const cases: readonly (readonly [string, string, string, string])[] = [
@@ -120,7 +123,8 @@ it('a resize is told from start to end, or why it waits', () => {
   apply(pod('sized', 'resources: {requests: {cpu: 100m}}') + pod('neighbour', 'resources: {requests: {cpu: "1"}}'));
   const resize = (cpu: string) =>
     sh(
-      `kubectl patch pod sized --subresource resize -p '{"spec":{"containers":[{"name":"c","resources":{"requests":{"cpu":"${cpu}"}}}]}}'; sleep 25`,
+      `kubectl patch pod sized --subresource resize ` +
+        `-p '{"spec":{"containers":[{"name":"c","resources":{"requests":{"cpu":"${cpu}"}}}]}}'; sleep 25`,
     );
   sh('kubectl wait --for=condition=Ready pod/sized');
   resize('200m');

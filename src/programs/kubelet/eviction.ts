@@ -99,8 +99,9 @@ export class EvictionManager {
     if (nowMs - lastMs < imageGcPeriodMs) return;
     this.#diskWarningMs = nowMs;
     const percent = 100 - Math.floor((100 * Math.max(0, freeBytes)) / rootDisk.sizeBytes);
+    const gibibytes = (rootDisk.sizeBytes / (1 << 30)).toFixed(1);
     const message =
-      `Insufficient free disk space on the node's image filesystem (${percent}% of ${(rootDisk.sizeBytes / (1 << 30)).toFixed(1)} GiB used). ` +
+      `Insufficient free disk space on the node's image filesystem (${percent}% of ${gibibytes} GiB used). ` +
       `Failed to free sufficient space by deleting unused images (freed ${freedBytes} bytes). ` +
       'Investigate disk usage, as it could be used by active images, logs, volumes, or other data.';
     this.#kubelet.recordNode('Warning', 'FreeDiskSpaceFailed', message);

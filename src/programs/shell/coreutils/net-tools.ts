@@ -1,4 +1,5 @@
 // ifconfig and route: what `ip` shows, in the older format of net-tools. They change nothing.
+import { ascending } from '../../../api/meta/order.ts';
 import type { Host } from '../../../kernel/host.ts';
 import { formatIpv4 } from '../../../kernel/network/cidr.ts';
 import { simple } from './applet.ts';
@@ -20,7 +21,7 @@ export const ifconfig = simple('ifconfig', (host, args) => {
   const shown = devicesOf(host)
     .map((device) => ({ ...device, name: device.name.replace(/@.*/, '') }))
     .filter(({ name, state }) => (only === undefined ? args.includes('-a') || state !== 'DOWN' : name === only))
-    .sort((a, b) => (a.name < b.name ? -1 : 1));
+    .sort((a, b) => ascending(a.name, b.name));
   for (const { name, flags, mtu, addresses } of shown) {
     const set = Object.entries(flagBits).filter(([flag]) => flags.replace('LOWER_UP', 'RUNNING').split(',').includes(flag));
     host.output.write(`${name}: flags=${set.reduce((sum, [, bit]) => sum + bit, 0)}<${set.map(([flag]) => flag).join()}>  mtu ${mtu}\n`);
