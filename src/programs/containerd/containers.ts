@@ -5,12 +5,13 @@ import type { Task } from '../../kernel/task.ts';
 import type { ContainerConfig, ContainerResources } from '../../wire/cri.ts';
 import { decideCommand } from './command.ts';
 import { type RuntimeConfig, simulateLatency } from './config.ts';
+import { findWrongMount, requireProfiles } from './container-checks.ts';
 import { ContainerOutput, type OutputSink } from './container-output.ts';
 import type { ContainerdEvent } from './events.ts';
 import { mountImage } from './image-mount.ts';
 import { computeImageFacts, imageGroupsOf, imageUserOf, unpackNamedFiles } from './image-contents.ts';
 import { findImage, imageReference } from './image-store.ts';
-import { type LimitedContainer, MemoryLimits } from './memory-limits.ts';
+import { type LimitedContainer, logKill, MemoryLimits } from './memory-limits.ts';
 import { cgroupOf, type ContainerRecord, containerPath, findProcess, rootOf, type SandboxRecord, unlimited } from './records.ts';
 import type { RecordStore } from './record-store.ts';
 import { RpcFailure } from './rpc-failure.ts';
@@ -79,7 +80,8 @@ export class Containers {
     const files = { disk: this.#host.disk, mounts: config.mounts, imageFiles: found.image.files, workingDir };
     const command = isStandIn
       ? { program: found.image.program, args: [] }
-      : decideCommand(found.image, config, (program) => this.#host.os.hasProgram(program), files);
+      : (findWrongMount(files) ?? decideCommand(found.image, config, (program) => this.#host.os.hasProgram(program), files));
+    if (!isStandIn) requireProfiles(this.#host.disk, config);
     this.#rejectDuplicate(sandbox, config);
     yield* simulateLatency(this.#host, this.#config, 20, 20);
     const id = this.#host.random.hex(64);
@@ -324,6 +326,7 @@ export class Containers {
       const live = this.#liveOf(record.id);
       const kill = (): void => {
         live.isOutOfMemory = true;
+        if (live.handle !== undefined) logKill(this.#host, live.handle, record.argv0 ?? record.program);
         live.handle?.signal('SIGKILL');
       };
       limited.push({ limitBytes, usedBytes: live.handle?.usage.memoryBytes ?? 0, kill });
