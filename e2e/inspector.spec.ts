@@ -51,3 +51,21 @@ test('a node of a large cluster is a cell that can be inspected and powered off 
   await terrarium.page.getByRole('button', { name: 'Power off' }).click();
   await expect(terrarium.page.locator('[data-story] h2')).toContainText('w66');
 });
+
+test('a policy lights its pods, and a packet that it drops is marked on the node for a while', async ({ terrarium }, info) => {
+  test.skip(info.project.name !== 'desktop-en', 'reads English sentences');
+  const { page } = terrarium;
+  const policy = '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny-all}, spec: {podSelector: {}}}';
+  await terrarium.open();
+  await page.locator('[data-choice="play"]').click();
+  await terrarium.type(`echo '${policy}' | kubectl apply -f -; kubectl run web --image=nginx`);
+  const pod = terrarium.pods('ready', 'default/web');
+  const node = await pod.getAttribute('data-node');
+  await page.locator('[data-object="NetworkPolicy/deny-all"]').click();
+  await expect(page.locator('[data-thing^="pod:"][data-chosen="true"]')).toHaveCount(1);
+  await expect(page.locator('[data-drop]')).toHaveCount(0);
+  await terrarium.type("ssh m-k8s curl -m 1 $(kubectl get pod web -o 'jsonpath={.status.podIP}')");
+  await expect(page.locator(`[data-drop="${node}"]`)).toHaveText('Packet dropped: policy deny-all');
+  await terrarium.speed(50);
+  await expect(page.locator('[data-drop]')).toHaveCount(0);
+});

@@ -5,10 +5,12 @@ import type { Sentence } from './sentences.ts';
 import { etcdAfter } from './story/faults/etcd-group.ts';
 import { jobOf } from './well-known.ts';
 
-/** Whether the selector of a workload or a Service matches the pod. Only `matchLabels` counts. */
+/** Whether the selector of a workload, a Service or a NetworkPolicy matches the pod. Only `matchLabels` counts. */
 export function selects(object: ObjectRecord | undefined, pod: PodRecord): boolean {
-  const labels = Object.entries(object?.selector ?? {});
-  return object?.namespace === pod.namespace && labels.length > 0 && labels.every(([key, value]) => pod.labels[key] === value);
+  if (object?.namespace !== pod.namespace || object.selector === null) return false;
+  const labels = Object.entries(object.selector);
+  // An empty selector means all pods for a policy, and none for a Service.
+  return (labels.length > 0 || object.kind === 'NetworkPolicy') && labels.every(([key, value]) => pod.labels[key] === value);
 }
 
 /** What the cluster would lose with a machine, a process or a pod, the most important first. Keys are those of `story.json`. */

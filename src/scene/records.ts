@@ -16,6 +16,8 @@ export interface MachineRecord {
   readonly slot: number;
   /** How far its clock is ahead. Absent: it is right. */
   readonly skewMs?: number;
+  /** The last packet that its filter dropped: the NetworkPolicies (`namespace/name`) that forbade it, and the second in which it fell. */
+  readonly dropped?: { readonly policies: readonly string[]; readonly atMs: number };
   /** The cloud provider that runs this machine and hides it from its customers. */
   readonly provider?: string;
   readonly images: readonly { readonly name: string; readonly sizeBytes: number }[];

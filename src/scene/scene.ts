@@ -151,9 +151,9 @@ export class Scene {
     const { context } = this;
     switch (source) {
       case 'net':
-        if (type === 'net.dropped') break;
         foldKernel(context, this.wires, event);
-        return;
+        if (type !== 'net.dropped') return;
+        break;
       case 'machine':
       case 'process':
       case 'fault':

@@ -1,7 +1,7 @@
 // Folds kernel events into machines, processes, wires and faults.
 import type { KernelEvent, TraceEvent } from '../../kernel/world.ts';
 import type { FoldContext } from '../fold.ts';
-import type { NodeRecord, ProcessRecord, WireRecord } from '../records.ts';
+import type { MachineRecord, NodeRecord, ProcessRecord, WireRecord } from '../records.ts';
 
 export function processId(machine: string, name: string): string {
   return `process:${machine}/${name}`;
@@ -174,6 +174,12 @@ export function foldKernel(context: FoldContext, wires: WireFold, event: TraceEv
       break;
     case 'net.closed':
       wires.closed(context, data.connection);
+      break;
+    case 'net.dropped':
+      // In whole seconds, so that a flood of packets makes few changes.
+      context.update<MachineRecord>('machine', `machine:${event.machine}`, {
+        dropped: { policies: data.policies, atMs: event.atMs - (event.atMs % 1000) },
+      });
       break;
     case 'fault.added':
       context.put({ table: 'fault', id: `fault:${data.fault}`, name: data.fault, rule: data.rule, sinceMs: event.atMs });

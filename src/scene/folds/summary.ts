@@ -108,7 +108,12 @@ export function summaryOf(object: Stored): string {
 
 /** The pod selector of a Service or workload. */
 export function selectorOf(object: Stored): Readonly<Record<string, string>> | null {
-  const selector = fields((object as unknown as { readonly spec?: unknown }).spec)['selector'];
+  const spec = fields((object as unknown as { readonly spec?: unknown }).spec);
+  if (object.kind === 'NetworkPolicy') {
+    const { matchLabels, matchExpressions } = fields(spec['podSelector']);
+    return matchExpressions === undefined ? (fields(matchLabels) as Readonly<Record<string, string>>) : null;
+  }
+  const { selector } = spec;
   if (typeof selector !== 'object' || selector === null) return null;
   if (!('matchLabels' in selector) && object.kind !== 'Service') return null;
   const labels = 'matchLabels' in selector ? selector.matchLabels : selector;

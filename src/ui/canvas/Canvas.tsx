@@ -17,6 +17,7 @@ import { PodLayer } from './PodLayer.tsx';
 import { LetterLayer } from './LetterLayer.tsx';
 import { neighbours, PhonePager } from './PhonePager.tsx';
 import { DotLayer } from './DotLayer.tsx';
+import { DropLayer } from './DropLayer.tsx';
 import { CutLayer } from './CutLayer.tsx';
 import { CanvasTools } from './CanvasTools.tsx';
 import { HoverCard } from './HoverCard.tsx';
@@ -273,6 +274,7 @@ export function Canvas({ quiet = false, clear = nothingCovered, scale = 1 }: Can
               {layout.cells.length > 0 && <NodeCells />}
               <PodTiles />
               {layout.isPhone && <PhonePager turnTo={turnTo} />}
+              <DropLayer />
               <LetterLayer />
               {nodes.length > 0 && <FirstPicture />}
             </ViewportPortal>
