@@ -6,6 +6,8 @@ export interface Gap {
   readonly wanted: number;
   /** For a Deployment: the replicas of its ReplicaSets. Otherwise: its pods that have neither ended nor been deleted. */
   readonly present: number;
+  /** A Deployment whose pods belong to several ReplicaSets. It may then have more or fewer pods than it wants. */
+  readonly isRolling: boolean;
 }
 
 /**
@@ -17,11 +19,17 @@ export function computeGaps(objects: readonly ObjectRecord[], pods: Iterable<Pod
   const add = (owner: ObjectRecord['owner'], count: number): void => {
     if (owner !== null) owned.set(owner.uid, (owned.get(owner.uid) ?? 0) + count);
   };
-  for (const { owner, wantedPods = 0 } of objects) add(owner, wantedPods);
+  const rolling = new Set<string>();
+  for (const { owner, wantedPods = 0 } of objects) {
+    if (owner === null || wantedPods === 0) continue;
+    if (owned.has(owner.uid)) rolling.add(owner.uid);
+    add(owner, wantedPods);
+  }
   for (const { owner, mark, phase } of pods) if (mark !== 'terminating' && phase !== 'Succeeded' && phase !== 'Failed') add(owner, 1);
   return objects
-    .flatMap((object) =>
-      object.wantedPods === undefined ? [] : { object, wanted: object.wantedPods, present: owned.get(object.uid) ?? 0 },
-    )
+    .flatMap((object) => {
+      const { uid, wantedPods: wanted } = object;
+      return wanted === undefined ? [] : { object, wanted, present: owned.get(uid) ?? 0, isRolling: rolling.has(uid) };
+    })
     .sort((a, b) => b.object.createdMs - a.object.createdMs);
 }

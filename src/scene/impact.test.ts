@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { LiveRun } from '../session/live-run.ts';
 import { openCluster } from '../session/open-cluster.ts';
 import type { PresetName } from '../session/protocol.ts';
+import { computeGaps } from './gaps.ts';
 import { forecastLoss } from './impact.ts';
 import type { NodeRecord, PodRecord } from './records.ts';
 import { leaderOf } from './story/leaders.ts';
@@ -39,6 +40,16 @@ describe('one master', () => {
     expect(forecast(pods('bare')[0]?.id ?? '')).toContain('nobody replaces it');
     act(`kubectl delete pod bare ${owned.name}`, 15);
     expect([pods('web-').length, pods('bare').length]).toEqual([3, 0]);
+  });
+
+  test('a Deployment in a stuck rollout has a pod too many, and its work is the rollout', () => {
+    const web = () => {
+      const objects = records().filter((each) => each.table === 'object');
+      return computeGaps(objects, pods('')).find(({ object }) => object.name === 'web');
+    };
+    expect(web()).toMatchObject({ wanted: 3, present: 3, isRolling: false });
+    act('kubectl set image deployment/web nginx=nginx:1.99', 5);
+    expect(web()).toMatchObject({ wanted: 3, present: 4, isRolling: true });
   });
 
   test('without the scheduler a new pod gets no node', () => {

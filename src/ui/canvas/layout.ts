@@ -130,7 +130,9 @@ function layoutGround(groups: MachineGroups, room: Size): Omit<Layout, 'etcd' | 
   const isAlone = workers.length === 0;
   const isWide = masters.length === 1 && members.length === 0;
   const isTight = height < 600 || workers.length > 12;
-  const full = isWide ? 264 : 286;
+  // A provider's masters are closed boxes, so they leave the room to the workers.
+  const ofSeveral = masters[0]?.provider === undefined ? 286 : 208;
+  const full = isWide ? 264 : ofSeveral;
   const upper = isTight ? Math.max(isWide ? 196 : 208, Math.min(full, Math.round(height * 0.42))) : full;
   const hasControl = masters.length + members.length > 0;
   const top = hasControl ? upper : 0;

@@ -1,7 +1,8 @@
 // The upper edge: the name, which cluster this is, and the few things that are always at hand. Everything rarer is in one menu.
 import { Ellipsis } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import { cloudBalancer } from '../../scene/well-known.ts';
+import { cloudPresets } from '../../session/protocol.ts';
+import { useRun } from '../store/run-store.ts';
 import { Button } from '../design/Button.tsx';
 import { Logo } from '../design/Logo.tsx';
 import { setLanguage } from '../i18n/i18n.ts';
@@ -60,11 +61,11 @@ function Place() {
     ({ machines, nodes }) =>
       [...nodes.values()].filter((node) => node.ready === 'True' && machines.get(node.machine)?.role === 'worker').length,
   );
-  const provider = useScene(({ machines }) => machines.get(cloudBalancer)?.provider);
+  const cloud = useRun(({ run }) => cloudPresets.find((preset) => preset === run?.preset));
   if (masters === 0) return null;
   return (
     <span className={css.place}>
-      {provider !== undefined && `${provider}: `}
+      {cloud !== undefined && `${t(`preset.${cloud}`, { ns: 'ui' })}: `}
       {t('place.masters', { count: masters })}
       {workers > 0 && `, ${t('place.workers', { count: workers })}`}
       {workers > maxCountedByEye && ready < workers && ` (${t('place.ready', { ready })})`}

@@ -1,6 +1,6 @@
 // Shows the work of the workload controllers: how many pods each object wants, how many it has, and the difference.
 import { useTranslation } from 'react-i18next';
-import { computeGaps } from '../../../scene/gaps.ts';
+import { computeGaps, type Gap } from '../../../scene/gaps.ts';
 import { useScene } from '../../store/scene-store.ts';
 import { select } from '../../store/view-store.ts';
 import panels from '../panels.module.css';
@@ -12,10 +12,13 @@ const maxRows = 40;
 export function Gaps({ uid }: { readonly uid?: string }) {
   const { t } = useTranslation('about', { keyPrefix: 'gaps' });
   const { objects, pods } = useScene((scene) => scene);
-  const gaps = computeGaps([...objects.values()], pods.values()).filter(
-    ({ object }) => uid === undefined || object.uid === uid || object.owner?.uid === uid,
-  );
-  const work = (missing: number) => t(missing > 0 ? 'add' : 'remove', { pods: Math.abs(missing) });
+  const all = computeGaps([...objects.values()], pods.values());
+  const gaps =
+    uid === undefined ? all : [...all.filter(({ object }) => object.uid === uid), ...all.filter(({ object }) => object.owner?.uid === uid)];
+  const work = ({ wanted, present, isRolling }: Gap): string => {
+    if (isRolling) return t('roll');
+    return wanted === present ? t('none') : t(wanted > present ? 'add' : 'remove', { pods: Math.abs(wanted - present) });
+  };
   return (
     <table className={css.gaps} data-gaps>
       <caption className={panels.soft}>{t('about')}</caption>
@@ -27,16 +30,16 @@ export function Gaps({ uid }: { readonly uid?: string }) {
         </tr>
       </thead>
       <tbody>
-        {gaps.slice(0, maxRows).map(({ object, wanted, present }) => (
-          <tr key={object.id} data-open={wanted !== present}>
+        {gaps.slice(0, maxRows).map((gap) => (
+          <tr key={gap.object.id} data-open={gap.wanted !== gap.present || gap.isRolling}>
             <td>
-              <button type="button" className={panels.link} onClick={() => select(object.id)}>
-                {object.kind} {object.name}
+              <button type="button" className={panels.link} onClick={() => select(gap.object.id)}>
+                {gap.object.kind} {gap.object.name}
               </button>
             </td>
-            <td>{wanted}</td>
-            <td>{present}</td>
-            <td>{wanted === present ? t('none') : work(wanted - present)}</td>
+            <td>{gap.wanted}</td>
+            <td>{gap.present}</td>
+            <td>{work(gap)}</td>
           </tr>
         ))}
       </tbody>
