@@ -46,6 +46,7 @@ export class ForwardedPort {
   private readonly tls: PortTls;
   private nextStream = 1;
   private begun = false;
+  private wantsTls = false;
   /** Once the program in the pod has answered a client's TLS. */
   private secure: { readonly socket: TLSSocket; shown: boolean } | undefined;
   private done = false;
@@ -88,7 +89,8 @@ export class ForwardedPort {
     if (this.done || data.length === 0) return;
     if (!this.begun) {
       this.begun = true;
-      if (beginsTls(data)) this.request.send({ tls: { serverName: 'localhost' } });
+      this.wantsTls = beginsTls(data);
+      if (this.wantsTls) this.request.send({ tls: { serverName: 'localhost' } });
       else if (httpStart.test(data.toString('latin1', 0, 8))) this.parse(this.duplex);
       else this.decoder = new StringDecoder('utf8');
     }
@@ -165,7 +167,8 @@ export class ForwardedPort {
     }
     if ('error' in frame) return this.fail(frame.error);
     if (frame.kind === 'tls-server-hello') return this.begin(frame);
-    if (frame.kind === 'tls-alert') return this.refuse();
+    // A plain HTTP server answers a TLS hello with `goaway`.
+    if (frame.kind === 'tls-alert' || (frame.kind === 'goaway' && this.wantsTls && this.secure === undefined)) return this.refuse();
     if (!('stream' in frame)) return;
     const listener = this.answers.get(frame.stream);
     if (listener === undefined) return;
