@@ -1,7 +1,7 @@
 // Turns the text of a jq filter into a function. Left out: def, foreach, label, destructuring, modules and reading further inputs.
 import { functions } from './functions.ts';
 import { childOf, childrenOf, describe, descendantsOf, type Filter, isTrue, type Item, JqError, JqSyntaxError } from './values.ts';
-import { type Json, member, operate, pathsOf, type Scope, spend, textOf, valuesOf, withoutPaths, withPath } from './values.ts';
+import { type Json, member, metered, operate, pathsOf, type Scope, spend, textOf, valuesOf, withoutPaths, withPath } from './values.ts';
 
 const tokenPattern = /^(?:\s|#.*)*(\.\.|\d+(?:\.\d+)?|[.$@]?[A-Za-z_]\w*|\/\/=?|[|+\-*/%=!<>]=|\S|$)/;
 const literals = new Map<string, Json>(Object.entries({ true: true, false: false, null: null }));
@@ -31,8 +31,8 @@ const forEach = (first: Filter, next: (item: Item, input: Item, scope: Scope) =>
     }
   };
 const pipe = (first: Filter, second: Filter): Filter => forEach(first, (item, _, scope) => second(item, scope));
-const combine = (left: Filter, right: Filter, run: (a: Json, b: Json) => Json): Filter =>
-  forEach(right, (b, input, scope) => valuesOf(left(input, scope)).map((a) => ({ value: run(a, b.value) })));
+const combine = (left: Filter, right: Filter, run: (a: Json, b: Json, scope: Scope) => Json): Filter =>
+  metered(forEach(right, (b, input, scope) => valuesOf(left(input, scope)).map((a) => ({ value: run(a, b.value, scope) }))));
 const choose = (test: Filter, yes: Filter, no: Filter): Filter =>
   forEach(test, ({ value }, input, scope) => (isTrue(value) ? yes : no)(input, scope));
 const bind = (scope: Scope, name: string, value: Json): Scope => ({ ...scope, variables: new Map(scope.variables).set(name, value) });
@@ -53,9 +53,9 @@ function update(places: Filter, value: Json, scope: Scope, change: (old: Json) =
   for (const path of pathsOf(places, value, scope)) {
     const next = change(path.reduce(member, value));
     if (next === undefined) removed.push(path);
-    else value = withPath(value, path, next);
+    else value = withPath(value, path, next, scope);
   }
-  return [{ value: withoutPaths(value, removed) }];
+  return [{ value: withoutPaths(value, removed, scope) }];
 }
 
 function join(operator: string, left: Filter, right: Filter): Filter {
@@ -73,12 +73,12 @@ function join(operator: string, left: Filter, right: Filter): Filter {
       return found.length > 0 ? found : right(input, scope);
     };
   if (operator === '|=') return (input, scope) => update(left, input.value, scope, (value) => valuesOf(right({ value }, scope))[0]);
-  if (levels[2]?.includes(operator) !== true) return combine(left, right, (a, b) => operate(operator, a, b));
-  const assign = (old: Json, value: Json): Json => {
+  if (levels[2]?.includes(operator) !== true) return combine(left, right, (a, b, scope) => operate(operator, a, b, scope));
+  const assign = (old: Json, value: Json, scope: Scope): Json => {
     if (operator === '//=') return isTrue(old) ? old : value;
-    return operator === '=' ? value : operate(operator.slice(0, -1), old, value);
+    return operator === '=' ? value : operate(operator.slice(0, -1), old, value, scope);
   };
-  return forEach(right, ({ value }, input, scope) => update(left, input.value, scope, (old) => assign(old, value)));
+  return forEach(right, ({ value }, input, scope) => update(left, input.value, scope, (old) => assign(old, value, scope)));
 }
 
 /** Throws JqSyntaxError. */
@@ -132,7 +132,7 @@ class Compiler {
     const operators = levels[level];
     if (operators === undefined) return this.#binding();
     let left = this.#operation(level + 1);
-    while (operators.includes(this.next)) left = join(this.#pop(), left, this.#operation(level + 1));
+    while (operators.includes(this.next)) left = metered(join(this.#pop(), left, this.#operation(level + 1)));
     return left;
   }
 
@@ -149,7 +149,7 @@ class Compiler {
     let term = /^\.\w/.test(this.next) ? identity : this.#primary();
     for (;;) {
       const step = this.#step();
-      if (step === undefined && !this.#take('?')) return term;
+      if (step === undefined && !this.#take('?')) return metered(term);
       if (step === undefined) term = attempt(term);
       else {
         const isOptional = this.#take('?');
@@ -225,7 +225,7 @@ class Compiler {
   #text(format = identity): Filter {
     const [whole, body = '', end] = /^((?:[^"\\]|\\["\\/bfnrt]|\\u[\da-fA-F]{4})*)("|\\\()/.exec(this.#rest) ?? this.#refuse();
     this.#rest = this.#rest.slice(whole.length);
-    const start = JSON.parse(`"${body.replaceAll('\n', '\\n').replaceAll('\t', '\\t')}"`) as string;
+    const start = JSON.parse(`"${body.replace(/[^ -\uffff]/g, (letter) => JSON.stringify(letter).slice(1, -1))}"`) as string;
     if (end === '"') return constant(start);
     return combine(pipe(this.#until(')'), format), this.#text(format), (value, rest) => start + textOf(value) + textOf(rest));
   }
@@ -242,7 +242,7 @@ class Compiler {
         if (typeof name !== 'string') throw new JqError(`Cannot use ${describe(name)} as object key`);
         return { [name]: value };
       });
-      object = combine(entry, object, (added, before) => operate('+', before, added));
+      object = combine(entry, object, (added, before, scope) => operate('+', before, added, scope));
       if (this.next !== '}') this.need(',');
     }
     return object;

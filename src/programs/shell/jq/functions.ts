@@ -3,7 +3,7 @@ import { decodeBase64, encodeBase64, encodeUtf8 } from '../../../api/meta/base64
 import { formatTime, parseTime } from '../../../api/meta/time.ts';
 import { compileRegex, type Match } from '../../../api/regex/regex.ts';
 import { childrenOf, compare, describe, descendantsOf, type Filter, isList, isMap, isTrue, JqError, type Json, keysOf } from './values.ts';
-import { member, operate, pathsOf, spend, textOf, typeOf, valuesOf, withoutPaths } from './values.ts';
+import { member, memberCost, operate, pathsOf, sizeOf, spend, textOf, typeOf, valuesOf, withoutPaths } from './values.ts';
 
 export type JqFunction = (...args: Filter[]) => Filter;
 
@@ -29,15 +29,17 @@ function contains(a: Json, b: Json): boolean {
   return typeof a === 'string' && typeof b === 'string' ? a.includes(b) : a === b;
 }
 
-function matches(value: Json, pattern: Json, flags: Json = ''): readonly Match[] {
+function matches(value: Json, pattern: Json, flags: Json = '', most = 1): readonly Match[] {
   if (typeof value !== 'string') fail(`${describe(value)} cannot be matched, as it is not a string`);
   const regex = compileRegex((textOf(flags).includes('i') ? '(?i)' : '') + text(pattern));
   if ('problem' in regex) fail(`${text(pattern)} is not a valid regex: ${regex.problem}`);
   const found: Match[] = [];
-  for (let from = 0; from <= value.length;) {
+  for (let from = 0; from <= value.length && found.length < most;) {
     const match = regex.find(value, from);
     if (match === undefined) break;
     found.push(match);
+    // Each search may read the rest of the text.
+    if (found.length * value.length > 100_000_000) fail('the text has too many matches for this simulation');
     from = Math.max(match.end, match.start + 1);
   }
   return found;
@@ -77,7 +79,6 @@ const plainFunctions: Readonly<Record<string, (value: Json, a: Json, b: Json) =>
       typeof value === 'string' ? value.indexOf(text(wanted)) : items(value ?? []).findIndex((each) => compare(each, wanted) === 0);
     return at < 0 ? null : at;
   },
-  'add/0': (value) => items(value).reduce((sum, each) => operate('+', sum, each), null),
   'any/0': (value) => items(value).some(isTrue),
   'all/0': (value) => items(value).every(isTrue),
   'first/0': (value) => member(value, 0),
@@ -108,8 +109,8 @@ const plainFunctions: Readonly<Record<string, (value: Json, a: Json, b: Json) =>
   'join/1': (value, separator) => cells(value, String).join(text(separator)),
   'test/1': (value, pattern) => matches(value, pattern).length > 0,
   'test/2': (value, pattern, flags) => matches(value, pattern, flags).length > 0,
-  'sub/2': (value, pattern, by) => replace(value, matches(value, pattern).slice(0, 1), by),
-  'gsub/2': (value, pattern, by) => replace(value, matches(value, pattern), by),
+  'sub/2': (value, pattern, by) => replace(value, matches(value, pattern), by),
+  'gsub/2': (value, pattern, by) => replace(value, matches(value, pattern, '', Infinity), by),
   'error/1': (_, message) => fail(textOf(message)),
   '@text/0': textOf,
   '@json/0': (value) => JSON.stringify(value),
@@ -128,7 +129,10 @@ const withValues =
   (first, second) =>
     function* (input, scope) {
       for (const a of first === undefined ? [null] : valuesOf(first(input, scope)))
-        for (const b of second === undefined ? [null] : valuesOf(second(input, scope))) yield { value: run(input.value, a, b) };
+        for (const b of second === undefined ? [null] : valuesOf(second(input, scope))) {
+          spend(scope, sizeOf(input.value, scope) * Math.max(sizeOf(a, scope), sizeOf(b, scope)) * memberCost);
+          yield { value: run(input.value, a, b) };
+        }
     };
 
 type Apply = (value: Json) => Json[];
@@ -138,7 +142,10 @@ const identity: Filter = (input) => [input];
 const withFilter =
   (run: (value: Json, apply: Apply) => Json): JqFunction =>
   (filter = identity) =>
-  ({ value }, scope) => [{ value: run(value, (part) => valuesOf(filter({ value: part }, scope))) }];
+  ({ value }, scope) => {
+    spend(scope, sizeOf(value, scope) * memberCost);
+    return [{ value: run(value, (part) => valuesOf(filter({ value: part }, scope))) }];
+  };
 
 /** The groups of equal keys, in their order. */
 function groups(value: Json, keyOf: Apply): Json[][] {
@@ -205,6 +212,11 @@ export const functions: ReadonlyMap<string, JqFunction> = new Map<string, JqFunc
   ['values/0', keepIf((value) => value !== null)],
   ['scalars/0', keepIf((value) => !isList(value) && !isMap(value))],
   ['empty/0', keepIf(() => false)],
+  [
+    'add/0',
+    () =>
+      ({ value }, scope) => [{ value: items(value).reduce((sum, each) => operate('+', sum, each, scope), null) }],
+  ],
   ['group_by/1', withFilter(groups)],
   ['map/1', withFilter((value, apply) => items(value).flatMap(apply))],
   ['map_values/1', withFilter(mapValues)],
@@ -226,7 +238,7 @@ export const functions: ReadonlyMap<string, JqFunction> = new Map<string, JqFunc
   ['first/1', (each) => (input, scope) => [...each(input, scope)].slice(0, 1)],
   ['last/1', (each) => (input, scope) => [...each(input, scope)].slice(-1)],
   ['limit/2', (count, each) => (input, scope) => [...each(input, scope)].slice(0, Number(valuesOf(count(input, scope))[0]))],
-  ['del/1', (places) => (input, scope) => [{ value: withoutPaths(input.value, pathsOf(places, input.value, scope)) }]],
+  ['del/1', (places) => (input, scope) => [{ value: withoutPaths(input.value, pathsOf(places, input.value, scope), scope) }]],
   ['path/1', (places) => (input, scope) => pathsOf(places, input.value, scope).map((value) => ({ value }))],
   ['recurse/0', () => descendantsOf],
   ['paths/0', paths],

@@ -10,8 +10,8 @@ const value = {
   ],
   data: { 'tls.crt': 'aGk=' },
 };
-const run = (text: string): string =>
-  valuesOf(compile(text)({ value }, { variables: new Map(), budget: { steps: 1000 } }))
+const run = (text: string, steps = 1000): string =>
+  valuesOf(compile(text)({ value }, { variables: new Map(), budget: { steps }, sizes: new WeakMap() }))
     .map((each) => JSON.stringify(each))
     .join(' ');
 
@@ -28,6 +28,8 @@ it.each([
     'del(.items[] | select(.name == "b"), .env) | .items[].replicas += 1 | .data |= length',
     '{"items":[{"name":"a","replicas":2}],"data":1}',
   ],
+  ['"a\rb"', '"a\\rb"'],
+  ['"abab" | sub("a"; "x"), gsub("a"; "x")', '"xbab" "xbxb"'],
   ['reduce .items[] as $item (0; . + $item.replicas)', '3'],
   ['[.data | paths | join("/")], [.. | numbers]', '["tls.crt"] [2,1]'],
   ['try .items.name catch "no", if .items[5] then 1 elif .data then 2 else 3 end', '"no" 2'],
@@ -40,3 +42,19 @@ it.each([
   ['def f: 1; f', "def/0 is not defined in this simulation's jq"],
   ['[range(100000000)]?', 'too many steps'],
 ])('%s is refused', (filter, message) => expect(() => run(filter)).toThrow(message));
+
+it.each([
+  'reduce range(20) as $i ([1]; . + .)',
+  'reduce range(20) as $i ("a"; . + .)',
+  'reduce range(20) as $i (1; [., .]) | . == .',
+  '[range(1000)] | . - .',
+  '[range(1000)] | .[] += 1',
+  '[range(1000)] | del(.[])',
+  '[range(1000)] | contains(.)',
+  '[range(1000) | [.]] | add',
+  '[range(1000)] as $a | $a[] | $a[]',
+  '[range(1000)] as $a | $a[] | $a | tojson',
+])('the work of %s counts as steps', (filter) => expect(() => run(filter, 50_000)).toThrow('too many steps'));
+
+it('gsub refuses a huge number of matches', () =>
+  expect(() => run('reduce range(15) as $i ("a"; . + .) | gsub("a"; "b")', 50_000)).toThrow('too many matches'));

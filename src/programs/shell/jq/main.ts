@@ -4,7 +4,7 @@ import type { Task } from '../../../kernel/task.ts';
 import { ownPrefix } from '../../images/image-facts.ts';
 import { applet, getopt, inputs, linesOf } from '../coreutils/applet.ts';
 import { compile } from './compile.ts';
-import { type Filter, isList, isMap, isTrue, JqError, JqSyntaxError, type Json, member } from './values.ts';
+import { type Filter, isList, isMap, isTrue, JqError, JqSyntaxError, type Json, member, sizeOf, spend } from './values.ts';
 
 const longOptions: Readonly<Record<string, string>> = {
   '--raw-output': '-r',
@@ -18,6 +18,7 @@ const longOptions: Readonly<Record<string, string>> = {
   '--color-output': '-C',
   '--monochrome-output': '-M',
 };
+/** A run may take these steps, and one more for each letter of its input. */
 const maxSteps = 2_000_000;
 
 /** The values that follow one another in a text. Throws JqError. */
@@ -60,12 +61,14 @@ function filterAll(
   values: readonly Json[],
   variables: Map<string, Json>,
   flags: ReadonlySet<string>,
+  letters = 0,
 ): number {
-  const scope = { variables, budget: { steps: maxSteps } };
+  const scope = { variables, budget: { steps: maxSteps + letters }, sizes: new WeakMap<object, number>() };
   let code = flags.has('e') ? 4 : 0;
   for (const input of values)
     try {
       for (const { value } of filter({ value: input }, scope)) {
+        spend(scope, sizeOf(value, scope));
         output.write(format(value, flags));
         if (flags.has('e')) code = Number(!isTrue(value));
       }
@@ -99,7 +102,7 @@ function* run(host: Host, args: readonly string[]): Task<number> {
   const text = texts.map((each) => each.text).join('');
   const values = flags.has('R') ? linesOf(text) : parseValues(text);
   const whole = flags.has('R') ? text : values;
-  return filterAll(host, filter, flags.has('s') ? [whole] : values, variables, flags) || code * 2;
+  return filterAll(host, filter, flags.has('s') ? [whole] : values, variables, flags, text.length) || code * 2;
 }
 
 export const jq = applet('jq', function* (host, args) {
@@ -108,6 +111,8 @@ export const jq = applet('jq', function* (host, args) {
   } catch (error) {
     if (error instanceof JqSyntaxError) host.output.error(`jq: error: ${error.message}\njq: 1 compile error\n`);
     else if (error instanceof JqError) host.output.error(`jq: ${error.message}\n`);
+    else if (error instanceof RangeError)
+      host.output.error('jq: error: a value or the filter is too deep or too long for this simulation\n');
     else throw error;
     return error instanceof JqSyntaxError ? 3 : 2;
   }

@@ -12,6 +12,7 @@ export interface Scope {
   readonly variables: ReadonlyMap<string, Json>;
   /** What is left of the steps that one run may take. Without a limit, a filter could block the simulation. */
   readonly budget: { steps: number };
+  readonly sizes: WeakMap<object, number>;
 }
 export type Filter = (input: Item, scope: Scope) => Iterable<Item>;
 
@@ -20,9 +21,36 @@ export class JqError extends Error {}
 /** An error that nothing catches: a wrong or unsupported filter. */
 export class JqSyntaxError extends Error {}
 
-export function spend({ budget }: Scope): void {
-  if (--budget.steps < 0) throw new JqSyntaxError('the filter takes too many steps for this simulation');
+export function spend({ budget }: Scope, steps = 1): void {
+  budget.steps -= steps;
+  if (budget.steps < 0) throw new JqSyntaxError('the filter takes too many steps for this simulation');
 }
+
+/** The steps that it takes to copy or compare one member. */
+export const memberCost = 1 / 4;
+
+/** The number of values in a value, with 8 letters as one. A part that occurs twice counts twice. Measuring a new value costs steps. */
+export function sizeOf(value: Json, scope: Scope): number {
+  if (typeof value === 'string') return 1 + value.length / 8;
+  if (typeof value !== 'object' || value === null) return 1;
+  let size = scope.sizes.get(value);
+  if (size === undefined) {
+    const members = isList(value) ? value : Object.values(value);
+    spend(scope, members.length * memberCost);
+    size = members.reduce((sum: number, each) => sum + sizeOf(each, scope), 1);
+    scope.sizes.set(value, size);
+  }
+  return size;
+}
+
+/** Each result costs a step, and none may be larger than the steps that are left. */
+export const metered = (filter: Filter): Filter =>
+  function* (input, scope) {
+    for (const item of filter(input, scope)) {
+      spend(scope, sizeOf(item.value, scope) > scope.budget.steps ? Infinity : 1);
+      yield item;
+    }
+  };
 
 export const isList = (value: Json): value is readonly Json[] => Array.isArray(value);
 export const isMap = (value: Json): value is Readonly<Record<string, Json>> => typeOf(value) === 'object';
@@ -87,29 +115,41 @@ export function pathsOf(filter: Filter, value: Json, scope: Scope): Path[] {
 }
 
 /** A copy with `next` at the path. Undefined removes what is there. */
-export function withPath(value: Json, [key, ...rest]: Path, next: Json | undefined): Json {
+export function withPath(value: Json, [key, ...rest]: Path, next: Json | undefined, scope: Scope): Json {
   if (key === undefined) return next ?? null;
   const inner = member(value, key);
   if (next === undefined && (value === null || (rest.length > 0 && inner === null))) return value;
-  const child = rest.length === 0 ? next : withPath(inner, rest, next);
+  const child = rest.length === 0 ? next : withPath(inner, rest, next, scope);
   if (typeof key === 'string') {
     const { [key]: _, ...others } = (value ?? {}) as Record<string, Json>;
+    spend(scope, Object.keys(others).length);
     return child === undefined ? others : { ...(value as object), [key]: child };
   }
   const list = (value ?? []) as readonly Json[];
   if (typeof key !== 'number' || key > 100_000) throw new JqSyntaxError('assigning to a slice or a large index is not simulated');
   const at = key < 0 ? list.length + key : key;
+  spend(scope, Math.max(list.length, at) * memberCost);
   if (child === undefined) return list.filter((_, index) => index !== at);
   return Array.from({ length: Math.max(list.length, at + 1) }, (_, index) => (index === at ? child : (list[index] ?? null)));
 }
 
 /** Removes the last first, so that the other positions stay right. */
-export const withoutPaths = (value: Json, paths: readonly Path[]): Json =>
-  [...paths].sort((a, b) => compare(b, a)).reduce((rest: Json, path) => withPath(rest, path, undefined), value);
+export const withoutPaths = (value: Json, paths: readonly Path[], scope: Scope): Json =>
+  [...paths].sort((a, b) => compare(b, a)).reduce((rest: Json, path) => withPath(rest, path, undefined, scope), value);
 
 const verbs: Readonly<Record<string, string>> = { '+': 'added', '-': 'subtracted', '*': 'multiplied', '/': 'divided', '%': 'divided' };
 
-export function operate(operator: string, a: Json, b: Json): Json {
+/** How many members an operation may touch. */
+function workOf(operator: string, a: Json, b: Json, scope: Scope): number {
+  if (operator === '-') return sizeOf(a, scope) * sizeOf(b, scope);
+  if (verbs[operator] === undefined) return Math.min(sizeOf(a, scope), sizeOf(b, scope));
+  if (operator !== '+') return sizeOf(a, scope) + sizeOf(b, scope);
+  const widthOf = (value: Json): number => (isList(value) ? value.length : Object.keys(isMap(value) ? value : {}).length / memberCost);
+  return widthOf(a) + widthOf(b);
+}
+
+export function operate(operator: string, a: Json, b: Json, scope: Scope): Json {
+  spend(scope, workOf(operator, a, b, scope) * memberCost);
   const verb = verbs[operator];
   if (verb === undefined) {
     const order = compare(a, b);
@@ -128,6 +168,6 @@ export function operate(operator: string, a: Json, b: Json): Json {
   if (isList(a) && isList(b) && operator === '+') return [...a, ...b];
   if (isList(a) && isList(b) && operator === '-') return a.filter((each) => b.every((other) => compare(each, other) !== 0));
   if (!isMap(a) || !isMap(b) || !'+*'.includes(operator)) return refuse();
-  const merge = (old: Json, next: Json): Json => (operator === '*' && isMap(old) && isMap(next) ? operate('*', old, next) : next);
+  const merge = (old: Json, next: Json): Json => (operator === '*' && isMap(old) && isMap(next) ? operate('*', old, next, scope) : next);
   return { ...a, ...Object.fromEntries(Object.entries(b).map(([key, next]) => [key, merge(member(a, key), next)])) };
 }
