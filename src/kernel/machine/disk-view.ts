@@ -21,6 +21,9 @@ function normaliseMount(mount: Mount): Mount {
 /** Normalised on use. Until a joined string is read, it shares the memory of its parts, and most mounts are never used. */
 const sourceOf = (mount: Mount): string => normalisePath(mount.source);
 
+/** Where a loop of links leads. Nothing can be written there. */
+const nowhere = '/proc/too-many-links';
+
 /** A path on the machine, with the settings of the mount that leads there. */
 type Place = Required<Omit<Mount, 'source'>>;
 
@@ -83,7 +86,7 @@ export class DiskView implements Disk {
         parts.unshift(...target.split('/'));
       }
     }
-    return parts.length === 0 ? done : '/proc/too-many-links';
+    return parts.length === 0 ? done : nowhere;
   }
 
   ageMs(path: string): number {
@@ -149,6 +152,8 @@ export class DiskView implements Disk {
   }
 
   private writable(path: string, more = true, followsLastLink = true): string {
+    if (this.disk.hasLinks && this.followLinks(path, followsLastLink) === nowhere)
+      throw new Error(`open ${path}: too many levels of symbolic links`);
     const place = this.place(path, followsLastLink);
     const refusal = this.refusalAt(place, more);
     if (refusal !== undefined) throw new Error(`open ${path}: ${refusal}`);

@@ -286,6 +286,7 @@ export class MachineDisk {
         }
       }
       if (this.files.has(path)) this.syncNow(path);
+      else if (this.marks.get(path)?.linkTo !== undefined) this.marks.delete(path);
     }
     this.dirty.clear();
     this.sorted = undefined;

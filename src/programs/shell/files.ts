@@ -72,10 +72,11 @@ export function whyUnreadable(disk: Disk, path: string): string {
 
 /** The path and libc error text of a failed file operation; undefined for other errors. */
 export function refusalOf(error: unknown): { readonly path: string; readonly why: string } | undefined {
-  const match = error instanceof Error ? /^open (.*): (read-only file system|permission denied)$/.exec(error.message) : null;
-  return match === null
-    ? undefined
-    : { path: match[1] ?? '', why: match[2] === 'permission denied' ? 'Permission denied' : 'Read-only file system' };
+  const match =
+    error instanceof Error
+      ? /^open (.*): (read-only file system|permission denied|too many levels of symbolic links)$/.exec(error.message)
+      : null;
+  return match === null ? undefined : { path: match[1] ?? '', why: (match[2] ?? '').replace(/^./, (letter) => letter.toUpperCase()) };
 }
 
 /** Like `readFileText`, without the permission check. */

@@ -216,3 +216,45 @@ it('ls -l shows when a file was written, its owner, and where a link leads', () 
   const { text } = run('cd /tmp; touch a b; sleep 600; touch b; ln -s a c; chown 5:6 a; ls -l');
   expect(text.replace(/ +/g, ' ')).toMatch(/^-rw-r--r-- 1 5 6 0 .* 00:00 a\n.* 00:10 b\nlrwxrwxrwx 1 root root 1 .* 00:10 c -> a\n$/);
 });
+
+it.each([
+  ['ln -sf f f', 'same file'],
+  ['mv l f', 'same file'],
+  ['mv f f', 'same file'],
+  ['mv d/x dl/x', 'same file'],
+  ['mv d .', 'same file'],
+  ['mv d dl/e', 'into itself'],
+  ['ln -sfT f d', 'cannot overwrite directory'],
+  ['mkdir o; ln -s ../f o/d; mv o/d .', 'cannot overwrite directory'],
+  ['rmdir f', 'Not a directory'],
+  ['mkdir e; ln -s e el; rmdir el', 'Not a directory'],
+  ['ln -s a a; echo lost > a', 'Too many levels of symbolic links'],
+  ['htpasswd -cb d ann secret', 'cannot create file'],
+  ['echo new > n; mv n l; cat l', 'new'],
+  ['printf a:b > p; htpasswd -b p ann secret; cat p', 'a:b\nann:'],
+  ['jq -n "reduce range(50000) as \\$i (0; [.])"', 'too deep'],
+])('%s says %j and loses nothing', (line, message) => {
+  const { text } = run(`cd /root; mkdir d; echo 1 > f; echo 2 > d/x; ln -s f l; ln -s d dl; ${line}; cat f d/x`);
+  expect(text).toContain(message);
+  expect(text).toMatch(/\n1\n2\n$/);
+});
+
+it('top waits between its tables, however short the delay is', () =>
+  expect(run('timeout 1 top -d 0.001 | grep -c ^Mem:').text).toMatch(/^\d\n$/));
+
+it('a link that a power loss takes is gone completely', () => {
+  const world = createWorld({ seed: 1, programs: shellPrograms });
+  const machine = world.addMachine({ name: 'laptop', address: '192.168.1.5' });
+  const count = (script: string): number => {
+    let text = '';
+    machine.powerOn();
+    const process = world.spawn('laptop', { program: 'sh', args: ['-c', `${script} | wc -l`], onOutput: (_, part) => (text += part) });
+    world.run(world.nowMs + 60_000, () => process.exit !== undefined);
+    machine.powerOff();
+    return Number(text);
+  };
+  expect(count('for i in $(seq 20); do ln -s x /tmp/$i; done; ls -l /tmp')).toBe(20);
+  const kept = count('ls -l /tmp');
+  expect(kept).toBeLessThan(20);
+  expect(count('for i in $(seq 20); do readlink /tmp/$i; done')).toBe(kept);
+});

@@ -2,7 +2,7 @@
 import type { Host, Program } from '../../../kernel/host.ts';
 import { absolutePath, contentText, entriesOf, exists, folderMarker, isFile, isFolder, treeOf, usedBytes } from '../files.ts';
 import { globToRegExp } from '../glob.ts';
-import { makeLink } from './link-tools.ts';
+import { entryPathOf, isRealFolder, makeLink } from './link-tools.ts';
 import { formatDate } from './system-tools.ts';
 import { applet, getopt, inputs, simple } from './applet.ts';
 
@@ -202,13 +202,23 @@ const rmdir = simple('rmdir', (host, args) => {
   let code = 0;
   for (const operand of args) {
     const path = absolutePath(host, operand);
-    if (entriesOf(host.disk, path).length > 0) {
-      host.output.error(`rmdir: '${operand}': Directory not empty\n`);
+    const isOther = isFile(host.disk, path) || host.disk.readLink(path) !== undefined;
+    if (isOther || entriesOf(host.disk, path).length > 0) {
+      host.output.error(`rmdir: '${operand}': ${isOther ? 'Not a directory' : 'Directory not empty'}\n`);
       code = 1;
     } else removeTree(host, path);
   }
   return code;
 });
+
+/** Why a copy or move would destroy its own source, or a folder. */
+function findClash(host: Host, from: string, goal: string, keepsLink: boolean): string | undefined {
+  const [source, place] = [host.disk.realPath(from), entryPathOf(host, goal)];
+  if (!keepsLink && !exists(host.disk, from)) return undefined;
+  if (place === source || place === entryPathOf(host, from)) return 'they are the same file';
+  if (keepsLink || isFile(host.disk, from)) return isRealFolder(host, goal) ? 'cannot overwrite directory' : undefined;
+  return `${host.disk.realPath(goal)}/`.startsWith(`${source}/`) ? 'a directory cannot go into itself' : undefined;
+}
 
 function copy(host: Host, name: string, args: readonly string[], move: boolean): number {
   const { flags, operands } = getopt(args, '');
@@ -228,7 +238,12 @@ function copy(host: Host, name: string, args: readonly string[], move: boolean):
     const from = absolutePath(host, operand);
     const goal = intoFolder ? `${to === '/' ? '' : to}/${from.slice(from.lastIndexOf('/') + 1)}` : to;
     const keepsLink = (move || flags.has('a')) && host.disk.readLink(from) !== undefined;
-    if (keepsLink || isFile(host.disk, from)) {
+    const clash = findClash(host, from, goal, keepsLink);
+    if (clash !== undefined) {
+      host.output.error(`${name}: '${operand}' to '${target}': ${clash}\n`);
+      code = 1;
+    } else if (keepsLink || isFile(host.disk, from)) {
+      if (move && host.disk.readLink(goal) !== undefined) host.disk.remove(goal);
       (keepsLink ? copyEntry : copyFile)(host, from, goal);
       if (move) {
         host.disk.remove(from);

@@ -2,6 +2,7 @@
 import { hashApr1, saltAlphabet } from '../../../wire/htpasswd.ts';
 import { absolutePath, readFileText } from '../files.ts';
 import { applet, getopt } from './applet.ts';
+import { isRealFolder } from './link-tools.ts';
 
 export const htpasswd = applet('htpasswd', function* (host, args) {
   const { flags, operands } = getopt(args, '');
@@ -11,6 +12,10 @@ export const htpasswd = applet('htpasswd', function* (host, args) {
     return 2;
   }
   const path = absolutePath(host, file);
+  if (!flags.has('n') && isRealFolder(host, path)) {
+    host.output.error(`htpasswd: cannot create file ${file}\n`);
+    return 1;
+  }
   const before = flags.has('c') || flags.has('n') ? '' : readFileText(host.disk, path);
   if (before === undefined) {
     host.output.error(`htpasswd: cannot modify file ${file}; use '-c' to create it\n`);
@@ -27,7 +32,7 @@ export const htpasswd = applet('htpasswd', function* (host, args) {
     .split(/^/m)
     .filter((each) => !each.startsWith(`${user}:`))
     .join('');
-  host.disk.write(path, others + line);
+  host.disk.write(path, others.replace(/[^\n]$/, '$&\n') + line);
   host.output.error(`${others === before ? 'Adding' : 'Updating'} password for user ${user}\n`);
   return 0;
 });

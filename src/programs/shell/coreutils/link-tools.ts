@@ -9,6 +9,15 @@ export function makeLink({ disk }: Host, path: string, linkTo: string): void {
   disk.setAttributes(path, { linkTo });
 }
 
+/** Where a name is stored: links in its folders are followed, and one at its end is not. */
+export function entryPathOf({ disk }: Host, path: string): string {
+  const slash = path.lastIndexOf('/');
+  return disk.realPath(path.slice(0, slash) || '/').replace(/\/$/, '') + path.slice(slash);
+}
+
+export const isRealFolder = ({ disk }: Host, path: string): boolean =>
+  disk.readLink(path) === undefined && !isFile(disk, path) && isFolder(disk, path);
+
 /** Without -s it copies the file, because the disk has no hard links. */
 const ln = simple('ln', (host, args) => {
   const { disk, output } = host;
@@ -24,6 +33,14 @@ const ln = simple('ln', (host, args) => {
   for (const target of operands.slice(0, Math.max(1, operands.length - 1))) {
     const path = isInside ? absolutePath(host, `${goal}/${/[^/]*(?=\/*$)/.exec(target)?.[0] ?? ''}`) : goal;
     if (!flags.has('f') && (exists(disk, path) || disk.readLink(path) !== undefined)) return fail(name, 'File exists');
+    if (target === '') return fail(name, 'No such file or directory');
+    if (isRealFolder(host, path)) return fail(name, 'cannot overwrite directory');
+    if (
+      isFile(disk, path) &&
+      flags.has('s') &&
+      disk.realPath(target.startsWith('/') ? target : `${path}/../${target}`) === entryPathOf(host, path)
+    )
+      return fail(name, `'${target}' and '${name}' are the same file`);
     if (flags.has('s')) makeLink(host, path, target);
     else if (isFile(disk, absolutePath(host, target))) disk.write(path, disk.read(absolutePath(host, target)));
     else return fail(target, 'No such file or directory');

@@ -25,7 +25,7 @@ const top = applet('top', function* ({ proc, clock, output }, args) {
   const { values } = getopt(args, 'n:d:');
   for (let round = 0; round < Number(values.get('n') ?? Infinity); round++) {
     const before = new Map(proc.processes().map(({ pid, cpuMs }) => [pid, cpuMs]));
-    const waitMs = round === 0 ? 500 : Number(values.get('d')) * 1000 || 5000;
+    const waitMs = round === 0 ? 500 : Math.max(100, Number(values.get('d')) * 1000 || 5000);
     yield* clock.sleep(waitMs);
     const { memoryBytes, usedBytes } = proc.hardware();
     const row = (cells: readonly (string | number)[], command: string): void =>
