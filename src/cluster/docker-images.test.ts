@@ -97,6 +97,8 @@ it('RUN changes files and owners, so that nginx can run as its own user', () => 
   start('stranger', 'chown -R 5 /var/cache/nginx');
   start('checked', 'true', { securityContext: { runAsNonRoot: true } });
   until('kubectl exec owner -- sh -c "whoami; curl -s localhost"', /^nginx\nhi\n$/);
+  sh(`printf 'FROM busybox\\nRUN echo a > /a; ln -s a /b; ln -s /root/.kube/config /c\\nRUN cat /b; cat /c' > Dockerfile`);
+  expect(sh('docker build -t links .')).toContain('\na\ncat: /c: No such file');
   until('kubectl logs stranger', /client_temp" failed \(13: Permission denied\)/);
   until('kubectl describe pod checked', /image has non-numeric user \(nginx\), cannot verify user is non-root/);
 });

@@ -1,5 +1,6 @@
 // A Dockerfile's RUN: a shell works on the image's files in a root folder of its own, and what it changes becomes part of the image.
 import type { FileAttributes, PrivilegedHost } from '../../kernel/host.ts';
+import { normalisePath } from '../../kernel/machine/path.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { ImageContent } from '../images/image-content.ts';
 import { attributesVariable, imageVariable, readImageAttributes } from '../images/image-facts.ts';
@@ -24,14 +25,21 @@ export function* runStep(host: PrivilegedHost, content: ImageContent, [program =
     const { code } = yield* shell.wait();
     if (code !== 0) output.error(` => exit code ${code}; Terrarium builds on, because it simulates only a part of an image\n`);
     const kept = Object.entries(content.files ?? {}).filter(([path]) => !disk.exists(`${root}.removed${path}`));
-    const written = disk.list(root).map((path) => [path.slice(root.length), disk.readText(path) ?? ''] as const);
+    const files: Record<string, string> = Object.fromEntries(kept);
+    const paths = disk.list(root).map((path) => ({ path: path.slice(root.length), link: disk.readLink(path) }));
+    for (const { path, link } of paths) if (link === undefined) files[path] = disk.readText(root + path) ?? '';
+    // An image holds no links, so a link becomes a copy of the image's file. On this disk it would lead to the laptop's.
+    for (const { path, link } of paths) {
+      const text = link === undefined ? undefined : files[normalisePath(link.startsWith('/') ? link : `${path}/../${link}`)];
+      if (text !== undefined) files[path] = text;
+    }
     const attributes: Record<string, FileAttributes> = { ...readImageAttributes(content.env ?? {}) };
     for (const [path] of args.join(' ').matchAll(/(?<=^|\s)(\/[\w.-]+)+/g)) {
-      const changed = disk.attributes(root + path);
+      const changed = disk.realPath(root + path) === root + path ? disk.attributes(root + path) : {};
       if (Object.keys(changed).length > 0) attributes[path] = { ...attributes[path], ...changed };
     }
     const env = { ...content.env, [attributesVariable]: JSON.stringify(attributes) };
-    return { ...content, env, files: Object.fromEntries([...kept, ...written]) };
+    return { ...content, env, files };
   } finally {
     if (shell.exit === undefined) shell.signal('SIGKILL');
     for (const folder of [root, `${root}.removed`]) disk.remove(folder);
