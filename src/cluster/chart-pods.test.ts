@@ -105,6 +105,11 @@ it.each([
   ['rabbit', 'curl -X PUT localhost:15672/api/queues/%2f/jobs; rabbitmqctl list_queues', /\nname\tmessages\njobs\t0\n$/],
   ['whoami', 'curl -s localhost', /HTTP\/1.1\nHost: localhost\nUser-Agent: curl.*\nAccept: \*\/\*\n$/],
   ['echo', 'curl -s $(hostname -i):8080', /client_address=[\d.]+\n/],
+  [
+    'mongo',
+    `mongosh --eval "$(seq 20000 | sed 's/.*/[/')"; mongosh --eval 'quit({})'; echo $?`,
+    /^RangeError: the script is nested too deeply\n0\n$/,
+  ],
   ['echo', 'curl https://kubernetes.io; wget nope', /^curl: \(6\) .*\nTerrarium has no internet.*\nwget: bad address 'nope'\ncommand/],
 ])('in %s: %s', (name, script, expected) => expect(ask(`kubectl exec -i ${name} -- sh <<'EOF'\n${script}\nEOF\n`)).toMatch(expected));
 

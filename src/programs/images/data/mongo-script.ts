@@ -31,7 +31,12 @@ function* runAll(codes: readonly Code[], scope: Scope): Task<unknown[]> {
 
 /** Returns the value of the last statement. Throws ScriptError. */
 export function* runScript(text: string, scope: Scope): Task<unknown> {
-  return yield* new Compiler(text).block(undefined)(scope);
+  try {
+    return yield* new Compiler(text).block(undefined)(scope);
+  } catch (error) {
+    if (error instanceof RangeError) throw new ScriptError('RangeError: the script is nested too deeply');
+    throw error;
+  }
 }
 
 function memberOf(owner: unknown, name: string): unknown {

@@ -69,7 +69,7 @@ function databaseNamed(client: Client, database: string): Dynamic {
 function createScope({ output }: Host, client: Client, database: string): Map<string, unknown> {
   const print = atOnce((...args) => output.write(`${args.map((arg) => inspect(arg)).join(' ')}\n`));
   const quit = atOnce((code) => {
-    throw new Quit(Number(code ?? 0));
+    throw new Quit(typeof code === 'number' ? code & 255 : 0);
   });
   const scope = new Map<string, unknown>(Object.entries({ print, printjson: print, quit, exit: quit, console: { log: print } }));
   const use = atOnce((name) => {

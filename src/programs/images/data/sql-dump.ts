@@ -31,7 +31,7 @@ export function dumpForPostgres(name: string, { columns, rows }: Table): string 
 export function replaceCopies(script: string): string {
   const literal = (field: string): string => {
     if (field === '\\N') return 'NULL';
-    return `${Number(field)}` === field ? field : `'${unescape(field).replaceAll("'", "''")}'`;
+    return /^-?[\d.]+$/.test(field) && `${Number(field)}` === field ? field : `'${unescape(field).replaceAll("'", "''")}'`;
   };
   return script.replace(/^COPY (.*) FROM stdin;\n([^]*?)^\\\.$/gm, (_, target: string, body: string) => {
     const rows = body.split('\n').slice(0, -1);
