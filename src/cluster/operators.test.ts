@@ -114,13 +114,15 @@ beforeAll(() => {
       { initContainers: [{ name: 'i', image: 'acme/cni', command: ['nsenter', '--mount=/hostproc/1/ns/mnt', '/bin/prepare'] }] },
     ),
     pod('misprobed', { image: 'prom/prometheus', ...probing('/-/ready', 9091) }),
-    pod(
-      'copied',
-      { image: 'alpine', command: ['/shared/agent'], ...shared },
-      {
-        volumes: [{ name: 'v', emptyDir: {} }],
-        initContainers: [{ name: 'i', image: 'acme/agent', command: ['cp', '/agent', '/shared'], ...shared }],
-      },
+    ...Object.entries({ copied: ['/shared/agent'], scripted: ['sh', '-c', 'exec /shared/agent'] }).map(([name, command]) =>
+      pod(
+        name,
+        { image: 'alpine', command, ...shared },
+        {
+          volumes: [{ name: 'v', emptyDir: {} }],
+          initContainers: [{ name: 'i', image: 'acme/agent', command: ['cp', '/agent', '/shared'], ...shared }],
+        },
+      ),
     ),
   );
   pass(150);
@@ -136,6 +138,7 @@ it.each([
   ['app', 'misprobed', '0/1 Running 0'],
   ['app', 'entering', '1/1 Running 0'],
   ['app', 'copied', '1/1 Running 0'],
+  ['app', 'scripted', '1/1 Running 0'],
 ])('pod %s/%s is %s', (namespace, name, status) =>
   expect(sh(`kubectl -n ${namespace} get pod ${name} --no-headers`).split(/\s+/).slice(1, 4).join(' ')).toBe(status),
 );
@@ -159,4 +162,12 @@ it('an aggregated API is available, so a namespace can be deleted', () => {
   expect(sh('kubectl get apiservice v1.api.acme.io')).toContain('True');
   ask('kubectl create ns short && kubectl delete ns short --wait=false');
   until('kubectl get ns short', /NotFound/, 30);
+});
+
+it('odd certificates neither crash the stand-in nor make it try for ever', () => {
+  const certificate = (name: string, spec: object): string => object('cert-manager.io/v1', 'Certificate', name, { spec });
+  install('app', certificate('text', { secretName: 'text', dnsNames: 'a.b' }), certificate('bad', { secretName: 'NO NAME' }));
+  pass(12);
+  expect(sh('kubectl -n app get secret text')).toContain('kubernetes.io/tls');
+  expect(sh('kubectl -n op logs cert-manager-controller').match(/gave up on certificates app\/bad: .*invalid/g)).toHaveLength(1);
 });

@@ -1,9 +1,9 @@
 // Decides which program a container runs: the image's entry point or the pod's command, by the OCI rules.
 import type { ContainerConfig } from '../../wire/cri.ts';
 import { standIn } from '../images/image-content.ts';
-import { findImageProgram } from '../images/image-facts.ts';
+import { findImageProgram, unknownBinary } from '../images/image-facts.ts';
 import type { StoredImage } from './image-store.ts';
-import { addInterpreter, type ContainerFiles, readFile, unknownBinary } from './script-command.ts';
+import { addInterpreter, type ContainerFiles, readFile } from './script-command.ts';
 
 export type CommandDecision =
   { readonly program: string; readonly args: readonly string[]; readonly argv0?: string } | { readonly problem: string };

@@ -3,10 +3,10 @@ import { definedFields } from '../../api/meta/defined-fields.ts';
 import type { Disk } from '../../kernel/host.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
 import { standIn, standInUser } from '../images/image-content.ts';
-import type { ImageFacts } from '../images/image-facts.ts';
+import { type ImageFacts, unknownBinary } from '../images/image-facts.ts';
 import type { CommandDecision } from './command.ts';
 import type { StoredImage } from './image-store.ts';
-import { type ContainerFiles, readFile, unknownBinary } from './script-command.ts';
+import { type ContainerFiles, readFile } from './script-command.ts';
 import { parseAccounts } from '../images/accounts.ts';
 
 export function imageUserOf(image: StoredImage, config: ContainerConfig): { readonly imageUser?: number } {

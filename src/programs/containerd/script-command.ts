@@ -12,9 +12,6 @@ export interface ContainerFiles {
   readonly root?: string;
 }
 
-/** The text of a file that a container copied out of an unknown image. */
-export const unknownBinary = '\u007fELF\n';
-
 /** A file's text and, if it was given one, its mode. */
 export function readFile({ disk, mounts, imageFiles, workingDir = '', root }: ContainerFiles, word: string) {
   const path = word.startsWith('/') ? word : `${workingDir.replace(/\/$/, '')}/${word.replace(/^\.\//, '')}`;
@@ -34,7 +31,7 @@ export function addInterpreter(files: ContainerFiles, words: readonly string[]):
   const [first = ''] = words;
   if (!first.includes('/')) return words;
   const { text = '', mode = 0o755 } = readFile(files, first);
-  const interpreter = /^#! *(?:\S*\/env +)?(.+)/.exec(text)?.[1];
+  const interpreter = /^#! *(?:\S*\/env +(?:-S +)?)?(\S.*)/.exec(text)?.[1];
   if (interpreter === undefined) return words;
   return (mode & 0o111) === 0 ? { problem: `exec: "${first}": permission denied` } : [...interpreter.trim().split(/ +/), ...words];
 }

@@ -26,6 +26,9 @@ export function readImageFacts(env: Readonly<Record<string, string>>): ImageFact
   return text === undefined ? undefined : (JSON.parse(text) as ImageFacts);
 }
 
+/** The text of a file that a container copied out of an unknown image. */
+export const unknownBinary = '\u007fELF\n';
+
 /** The owners and modes that a Dockerfile's RUN gave to paths. */
 export const attributesVariable = 'TERRARIUM_ATTRIBUTES';
 

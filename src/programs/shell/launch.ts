@@ -2,7 +2,8 @@
 // on the disk.
 import type { ExitCode, Host, Program } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
-import { findImageProgram, readImageFacts } from '../images/image-facts.ts';
+import { standIn } from '../images/image-content.ts';
+import { findImageProgram, readImageFacts, unknownBinary } from '../images/image-facts.ts';
 import { absolutePath, isFile, isFolder, readFileText } from './files.ts';
 import type { Shell } from './shell.ts';
 import type { Streams } from './streams.ts';
@@ -28,6 +29,7 @@ export function* runProgram(
   if (slash >= 0) {
     const path = absolutePath(shell.host, word, shell.cwd);
     const script = isFile(disk, path) ? readFileText(disk, path) : undefined;
+    if (script === unknownBinary) return yield* runProcess(shell, { program: standIn, args, argv0: word, env }, streams, replaces);
     if (script?.startsWith('\x7fELF') === true) {
       // Machine code does not run here. Go writes the main package into a binary, so the simulated kubectl can play a copied one.
       if (/path\tk8s\.io\/\w+\/cmd\/kubectl\n/.test(script)) return yield* runProcess(shell, { program: 'kubectl', args, env }, streams);

@@ -80,7 +80,7 @@ export class Access {
     return ['update', 'patch'].flatMap((verb) => this.#rulesFor(verb, resource)).flatMap(({ resourceNames = [] }) => resourceNames);
   }
 
-  /** Calls `reconcile` for each new or changed object, and again after a failed request. `widest`: all namespaces, or else its own. */
+  /** Calls `reconcile` for each new or changed object, and again if a request may pass later. `widest`: all namespaces, or else its own. */
   *watch<T extends ApiObject>(
     ref: ResourceRef,
     reconcile: (object: T) => Task<void>,
@@ -102,7 +102,8 @@ export class Access {
         if (object !== undefined) yield* reconcile(object);
       } catch (error) {
         if (!isRequestError(error)) throw error;
-        if (!isForbidden(error)) host.tasks.spawn('retry', retry(key));
+        if (isApiError(error) && [400, 422].includes(error.code)) this.log(`gave up on ${ref.resource} ${key}: ${error.message}`);
+        else if (!isForbidden(error)) host.tasks.spawn('retry', retry(key));
       }
     }
   }

@@ -10,7 +10,7 @@ import type { Access } from './access.ts';
 import { createPlaceholder } from './placeholders.ts';
 
 type CustomResource = ApiObject & {
-  readonly spec?: { readonly secretName?: string; readonly dnsNames?: readonly string[] };
+  readonly spec?: { readonly secretName?: string; readonly dnsNames?: unknown };
   readonly status?: { readonly conditions?: readonly Condition[] };
 };
 
@@ -46,7 +46,9 @@ export function answerResources(access: Access, ref: ResourceRef, image: string,
     told.add(uid);
   }
   function* issue(object: CustomResource): Task<void> {
-    const { secretName: name, dnsNames = [] } = object.spec ?? {};
+    const name = object.spec?.secretName;
+    // The definition may have no schema.
+    const dnsNames = [object.spec?.dnsNames].flat().filter((each) => typeof each === 'string');
     const { namespace = access.namespace } = object.metadata;
     if (name === undefined || isConditionTrue(object.status?.conditions, 'Ready')) return;
     yield* createPlaceholder(access, namespace, { kind: 'Secret', name, dnsNames });
