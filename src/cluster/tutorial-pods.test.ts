@@ -110,3 +110,11 @@ it.each([
   ['curl -sS https://localhost:8080', 'curl: (35) TLS connect error: error:0A00010B:SSL routines::wrong version number'],
   ['dig +search kubernetes', 'status: NOERROR\n\n;; QUESTION SECTION:\n;kubernetes.default.svc.cluster.local.\tIN\tA\n'],
 ])('%s', (script, output) => expect(inBox(script)).toContain(output));
+
+it('timeout ends the program that it started', () => {
+  const running = () => ask('ps | grep -c kubect[l]');
+  const before = running();
+  expect(ask('timeout 1 kubectl get pod box -w; echo status=$?')).toContain('status=124');
+  pass(1);
+  expect(running()).toBe(before);
+});

@@ -105,11 +105,19 @@ const env = applet('env', function* (host, args) {
 function* runOther(host: Host, words: readonly string[], out?: (text: string) => void): Task<number> {
   const shell = new Shell(host, words[0] ?? '', tables.appletTable());
   const [name = '', ...rest] = words;
-  return yield* runProgram(shell, name, rest, {
-    input: undefined,
-    out: out ?? ((text) => host.output.write(text)),
-    err: out ?? ((text) => host.output.error(text)),
-  });
+  try {
+    return yield* runProgram(shell, name, rest, {
+      input: undefined,
+      out: out ?? ((text) => host.output.write(text)),
+      err: out ?? ((text) => host.output.error(text)),
+    });
+  } finally {
+    // After a time-out or ^C the program still runs.
+    host.proc
+      .processes()
+      .find(({ machinePid }) => machinePid === shell.lastPid)
+      ?.signal('SIGTERM');
+  }
 }
 
 const uname = simple('uname', (host, args) => {
