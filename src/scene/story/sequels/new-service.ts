@@ -6,6 +6,7 @@ import type { TracedEvent } from '../../describe-event.ts';
 import type { ObjectChange } from '../../folds/etcd.ts';
 import { cloudBalancer } from '../../well-known.ts';
 import { shortAddress, shortMachine } from '../names.ts';
+import type { Request } from '../request.ts';
 import { machineThing, partThing } from '../story.ts';
 import { text } from '../teller.ts';
 import { Sequel } from './sequel.ts';
@@ -13,12 +14,20 @@ import { Sequel } from './sequel.ts';
 /** A cloud takes about ten seconds for an address. */
 const patienceMs = 60_000;
 
+/** A Service without a selector or a cluster IP gets no pods or no rules, so this story does not fit it. */
+export function leadsToPods({ body }: Request): boolean {
+  const spec = (body as Partial<Service> | undefined)?.spec;
+  return Object.keys(spec?.selector ?? {}).length > 0 && spec?.clusterIP !== 'None' && spec?.type !== 'ExternalName';
+}
+
 export class NewService extends Sequel {
   private readonly isBalanced = (this.request.body as Partial<Service> | undefined)?.spec?.type === 'LoadBalancer';
   readonly title = text('title.service', { name: this.request.name });
   readonly beats = ['behind', 'rules', ...(this.isBalanced ? ['external-address'] : [])];
   override readonly answerKey = 'record.printed';
   private endpoints = -1;
+  /** The last node whose kube-proxy wrote rules for the Service. */
+  private proxy: string | undefined;
   /** The address or host name in the Service's status. */
   private address: string | undefined;
 
@@ -41,13 +50,18 @@ export class NewService extends Sequel {
     if (this.teller.has('rules')) return this.awaitAddress(event);
     const { name, namespace } = this.request;
     const data = event.data as TracedEvent;
-    if (data.type !== 'kube-proxy.rules' || this.endpoints < 0 || !data.changes.some((each) => each.startsWith(`${namespace}/${name}`)))
-      return;
+    const isAboutIt = data.type === 'kube-proxy.rules' && data.changes.some((each) => each.startsWith(`${namespace}/${name}`));
     // The masters of a cloud run kube-proxy too, but they are no nodes.
-    if (this.teller.context.store.get(`node:${data.node}`) === undefined) return;
+    if (isAboutIt && this.teller.context.store.get(`node:${data.node}`) !== undefined) this.proxy = data.node;
+    // An empty slice changes no rule, so the rules that came before it are the last.
+    if (this.proxy === undefined || this.endpoints < 0 || (this.endpoints > 0 && !isAboutIt)) return;
     this.teller.once('rules');
-    this.teller.tell(event, 'rules', 'service.rules', { node: shortMachine(data.node) }, [partThing(data.node, 'kube-proxy')]);
-    if (!this.isBalanced) this.teller.finish(this.endpoints === 0 ? 'service-empty' : 'service', { name });
+    this.teller.tell(event, 'rules', 'service.rules', { node: shortMachine(this.proxy) }, [partThing(this.proxy, 'kube-proxy')]);
+    if (!this.isBalanced) this.finish('service');
+  }
+
+  private finish(conclusion: string): void {
+    this.teller.finish(this.endpoints === 0 ? 'service-empty' : conclusion);
   }
 
   private awaitAddress(event: TraceEvent): void {
@@ -57,7 +71,7 @@ export class NewService extends Sequel {
     if (address !== undefined) {
       const isCloud = teller.context.store.get(balancer) !== undefined;
       teller.tell(event, 'external-address', isCloud ? 'service.cloud' : 'service.address', { address }, [isCloud ? balancer : server]);
-      teller.finish(isCloud ? 'service-cloud' : 'service-address', { address });
+      this.finish(isCloud ? 'service-cloud' : 'service-address');
     } else if (event.atMs > teller.latestMs + patienceMs) {
       teller.tell(event, 'external-address', 'service.pending', {}, [server]);
       teller.fail('service-pending');

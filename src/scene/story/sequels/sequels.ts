@@ -7,7 +7,7 @@ import { DeletedWorkload } from './deleted-workload.ts';
 import { Drained } from './drained.ts';
 import { NewPod } from './new-pod.ts';
 import { NewWorkload } from './new-workload.ts';
-import { NewService } from './new-service.ts';
+import { leadsToPods, NewService } from './new-service.ts';
 import { PlainObject } from './plain-object.ts';
 import { Rollout } from './rollout.ts';
 import { Scaled } from './scaled.ts';
@@ -30,7 +30,7 @@ export function sequelOf(teller: Teller, request: Request, line: string): Sequel
   if (verb === 'create') {
     if (workloads.has(resource)) return new NewWorkload(teller, request);
     if (resource === 'pods' && needsScheduler(request)) return new NewPod(teller, request);
-    return resource === 'services' ? new NewService(teller, request) : new PlainObject(teller, request);
+    return resource === 'services' && leadsToPods(request) ? new NewService(teller, request) : new PlainObject(teller, request);
   }
   if (resource === 'deployments') {
     const change = changeOf(teller, request);
