@@ -19,8 +19,7 @@ function changeMs(change: string, year: number): number {
   const [date = '', time = '2'] = change.slice(1).split('/');
   const [month = 1, week = 1, weekday = 0] = date.split('.').map(Number);
   const firstMs = fromCivil(year, month, 1);
-  // 1970-01-01 was a Thursday.
-  const day = ((weekday - ((firstMs / dayMs + 4) % 7) + 7) % 7) + (week - 1) * 7;
+  const day = ((weekday - civilTime(firstMs).weekday + 7) % 7) + (week - 1) * 7;
   const isBeyond = civilTime(firstMs + day * dayMs).month !== month;
   return firstMs + (isBeyond ? day - 7 : day) * dayMs + readHours(time);
 }

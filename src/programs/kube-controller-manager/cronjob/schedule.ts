@@ -1,5 +1,5 @@
 // Cron expressions: the five fields of robfig/cron, and when they come due next.
-import { civilTime, fromCivil, parseDuration } from '../../../api/meta/time.ts';
+import { civilTime, parseDuration } from '../../../api/meta/time.ts';
 import { zoneOffsetMs } from '../../../api/meta/time-zone.ts';
 
 interface Schedule {
@@ -97,8 +97,8 @@ export function nextTime(schedule: Schedule, afterMs: number, zone = 'UTC'): num
   let at = (Math.floor(afterMs / minuteMs) + 1) * minuteMs;
   const limit = afterMs + 5 * 366 * dayMs;
   while (at < limit) {
-    const { year, month, day, hour, minute } = civilTime(at + (zoneOffsetMs(zone, at) ?? 0));
-    const isDay = schedule.months.has(month) && dayMatches(schedule, day, weekdayOf(fromCivil(year, month, day)));
+    const { month, day, weekday, hour, minute } = civilTime(at + (zoneOffsetMs(zone, at) ?? 0));
+    const isDay = schedule.months.has(month) && dayMatches(schedule, day, weekday);
     // A day may have only 23 hours, so its last one is a step of its own.
     if (!isDay) at += (Math.max(1, 23 - hour) * 60 - minute) * minuteMs;
     else if (!schedule.hours.has(hour)) at += (60 - minute) * minuteMs;
@@ -112,9 +112,4 @@ function dayMatches(schedule: Schedule, day: number, weekday: number): boolean {
   const byDay = schedule.days.has(day);
   const byWeekday = schedule.weekdays.has(weekday);
   return schedule.anyDay || schedule.anyWeekday ? byDay && byWeekday : byDay || byWeekday;
-}
-
-function weekdayOf(midnightMs: number): number {
-  // 1970-01-01 was a Thursday.
-  return (((Math.floor(midnightMs / dayMs) + 4) % 7) + 7) % 7;
 }
