@@ -52,9 +52,10 @@ export class NewService extends Sequel {
     const data = event.data as TracedEvent;
     const isAboutIt = data.type === 'kube-proxy.rules' && data.changes.some((each) => each.startsWith(`${namespace}/${name}`));
     // The masters of a cloud run kube-proxy too, but they are no nodes.
-    if (isAboutIt && this.teller.context.store.get(`node:${data.node}`) !== undefined) this.proxy = data.node;
+    const isFromNode = isAboutIt && this.teller.context.store.get(`node:${data.node}`) !== undefined;
+    if (isFromNode) this.proxy = data.node;
     // An empty slice changes no rule, so the rules that came before it are the last.
-    if (this.proxy === undefined || this.endpoints < 0 || (this.endpoints > 0 && !isAboutIt)) return;
+    if (this.proxy === undefined || this.endpoints < 0 || (this.endpoints > 0 && !isFromNode)) return;
     this.teller.once('rules');
     this.teller.tell(event, 'rules', 'service.rules', { node: shortMachine(this.proxy) }, [partThing(this.proxy, 'kube-proxy')]);
     if (!this.isBalanced) this.finish('service');
