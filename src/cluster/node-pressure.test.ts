@@ -49,3 +49,20 @@ it('disk: limits evict; a full disk loses its unused images and the pod that fil
   expect(sh('ssh minikube crictl images')).not.toContain('httpd');
   expect(sh('ssh minikube df /')).toMatch(/ \d%/);
 });
+
+it('disk: 15% must stay free unless the configuration says otherwise; pods leave quickly; the taint follows within 10 s', () => {
+  const { sh, until } = start();
+  const configure = (line: string) => sh(`ssh minikube "echo '${line}' >> /var/lib/kubelet/config.yaml; systemctl restart kubelet"`);
+  sh('kubectl create deployment web --image=nginx --replicas=3; kubectl rollout status deployment web');
+  configure('evictionHard: {nodefs.available: 1Gi}');
+  sh('ssh minikube fallocate -l 47G /big; sleep 25');
+  expect(sh(phases)).not.toContain('Failed');
+  expect(sh('kubectl get nodes -o jsonpath={..allocatable.ephemeral-storage}')).toBe('61651881984');
+  configure('mergeDefaultEvictionSettings: true');
+  until('kubectl get events', /Threshold quantity: 9408843945, available/, 15);
+  sh('sleep 7');
+  expect(sh(phases)).not.toContain('Running');
+  expect(sh('sleep 4; kubectl get nodes -o jsonpath={..taints}')).toContain('disk-pressure');
+  // Until then the scheduler sends the replacements back to this node.
+  expect(sh('kubectl get pods -o jsonpath={..message}')).toContain('Pod was rejected: The node had condition: [DiskPressure]. ');
+});

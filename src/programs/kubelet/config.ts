@@ -4,6 +4,7 @@ import { parseSharedYaml } from '../../api/yaml/parse-yaml.ts';
 import type { PrivilegedHost } from '../../kernel/host.ts';
 import { parseDurationMs, parseFlags } from '../../client/flags.ts';
 import { packageVersion, imageVersion } from '../images/releases.ts';
+import { rootDisk } from '../images/root-disk.ts';
 import { runtimes } from '../../wire/runtimes.ts';
 
 export interface KubeletConfig {
@@ -28,7 +29,10 @@ export interface KubeletConfig {
   readonly nodeStatusUpdateMs: number;
   readonly nodeStatusReportMs: number;
   readonly leaseDurationSeconds: number;
+  /** The hard eviction thresholds; 0: off. Pods and images share one disk, so both disk thresholds apply to it. */
   readonly evictionMemoryBytes: number;
+  readonly evictionNodeFsBytes: number;
+  readonly evictionImageFsBytes: number;
   readonly reservedCpuMilli: number;
   readonly reservedMemoryBytes: number;
   /** How long a round of the volume manager takes; 0 on nodes with a fake runtime. No flag of the real kubelet. */
@@ -57,6 +61,7 @@ interface FileConfig {
   readonly registerNode?: boolean;
   readonly registerWithTaints?: readonly Taint[];
   readonly evictionHard?: Readonly<Record<string, string>>;
+  readonly mergeDefaultEvictionSettings?: boolean;
   readonly systemReserved?: Readonly<Record<string, string>>;
   readonly kubeReserved?: Readonly<Record<string, string>>;
   readonly providerID?: string;
@@ -64,6 +69,12 @@ interface FileConfig {
 
 const defaultConfigFile = '/var/lib/kubelet/config.yaml';
 const flagsFile = '/var/lib/kubelet/kubeadm-flags.env';
+const defaultThresholds = { 'memory.available': '100Mi', 'nodefs.available': '10%', 'imagefs.available': '15%' };
+
+/** A file that sets one threshold turns the others off, unless it asks for the defaults. */
+function thresholdsOf({ evictionHard, mergeDefaultEvictionSettings }: FileConfig): Readonly<Record<string, string>> {
+  return mergeDefaultEvictionSettings === true ? { ...defaultThresholds, ...evictionHard } : (evictionHard ?? defaultThresholds);
+}
 
 /** Throws a plain Error when --config names a file that is not there. */
 export function readConfig(
@@ -88,7 +99,12 @@ export function readConfig(
       (total, reserved) => total + (reserved?.[resource] === undefined ? 0 : of(reserved[resource])),
       0,
     );
-  const eviction = file.evictionHard === undefined ? '100Mi' : file.evictionHard['memory.available'];
+  const threshold = (signal: string, capacityBytes: number): number => {
+    const value = String(thresholdsOf(file)[signal] ?? '0');
+    if (!value.endsWith('%')) return bytesOf(value);
+    // Upstream keeps the share as a float32, and ignores 100%.
+    return value === '100%' ? 0 : Math.floor(capacityBytes * Math.fround(parseFloat(value) / 100));
+  };
   const ips = flags.list('node-ip');
   const taints = flags.list('register-with-taints').map((taint): Taint => {
     const [pair = '', effect = ''] = taint.split(':');
@@ -123,7 +139,9 @@ export function readConfig(
     nodeStatusUpdateMs: parseDurationMs(file.nodeStatusUpdateFrequency ?? '') ?? 10_000,
     nodeStatusReportMs: parseDurationMs(file.nodeStatusReportFrequency ?? '') ?? 300_000,
     leaseDurationSeconds: file.nodeLeaseDurationSeconds ?? 40,
-    evictionMemoryBytes: eviction === undefined || eviction.endsWith('%') ? 0 : bytesOf(eviction),
+    evictionMemoryBytes: threshold('memory.available', host.os.memoryBytes),
+    evictionNodeFsBytes: threshold('nodefs.available', rootDisk.sizeBytes),
+    evictionImageFsBytes: threshold('imagefs.available', rootDisk.sizeBytes),
     reservedCpuMilli: sum('cpu', milliOf),
     reservedMemoryBytes: sum('memory', bytesOf),
     volumeRoundMs: flags.number('volume-round-ms', 300),
@@ -142,7 +160,6 @@ export function describeConfig(config: KubeletConfig): object {
     nodeStatusUpdateFrequency: '10s',
     nodeStatusReportFrequency: '5m0s',
     imageGCHighThresholdPercent: 85,
-    evictionHard: { 'memory.available': '100Mi', 'nodefs.available': '10%' },
     evictionPressureTransitionPeriod: '5m0s',
   };
   const chosen = { staticPodPath, port, clusterDNS, clusterDomain, maxPods, serializeImagePulls, rotateCertificates, registerNode };
@@ -151,6 +168,7 @@ export function describeConfig(config: KubeletConfig): object {
     ...defaults,
     ...withoutZeroTimes(file),
     ...chosen,
+    evictionHard: thresholdsOf(file),
     nodeLeaseDurationSeconds: config.leaseDurationSeconds,
     containerRuntimeEndpoint,
   };

@@ -1,4 +1,4 @@
-// Node-pressure eviction with the default hard thresholds, limits on ephemeral storage, and the removal of unused images.
+// Node-pressure eviction with hard thresholds, limits on ephemeral storage, and the removal of unused images.
 // Source: kubernetes pkg/kubelet/eviction.
 import type { Pod } from '../../api/generated/core-v1.ts';
 import { canonicalQuantity, wholeValue } from '../../api/meta/quantity.ts';
@@ -30,7 +30,8 @@ interface PodUsage {
 
 /** A condition stays so long after its threshold was last met, so that it does not flap. */
 const transitionMs = 300_000;
-const minDiskShare = 0.1;
+/** After an eviction the next round waits at most so long for the pod to release what it held. */
+const cleanUpSeconds = 30;
 /** Unused images are removed when less than this share of the disk is free. */
 const imageGcShare = 0.15;
 /** Upstream collects images, and so warns of a full disk, only this often. */
@@ -60,8 +61,11 @@ export class EvictionManager {
     return { reason: 'Evicted', message: `The node had condition: [${pressures.join(' ')}]. ` };
   }
 
-  /** One round. Evicts at most one pod for node pressure. Throws RuntimeFailure. */
-  *synchronize(stats: readonly ContainerStats[], usedMemoryBytes: number): Task<void> {
+  /**
+   * One round. Evicts at most one pod for node pressure. Returns true if it evicted any: the next round is then due at once.
+   * Throws RuntimeFailure.
+   */
+  *synchronize(stats: readonly ContainerStats[], usedMemoryBytes: number): Task<boolean> {
     const { host, config, images } = this.#kubelet;
     const freeDisk = (): number =>
       rootDisk.sizeBytes -
@@ -69,10 +73,6 @@ export class EvictionManager {
       host.os.allocatedBytes('/') -
       images.known.reduce((sum, image) => sum + image.sizeBytes, 0);
     const freeBefore = freeDisk();
-    if (freeBefore < rootDisk.sizeBytes * imageGcShare) {
-      yield* this.#reclaimDisk();
-      if (freeDisk() < rootDisk.sizeBytes * imageGcShare) this.#warnOfFullDisk(freeBefore, freeDisk() - freeBefore);
-    }
     const signals: readonly Signal[] = [
       {
         pressure: 'MemoryPressure',
@@ -83,14 +83,31 @@ export class EvictionManager {
       {
         pressure: 'DiskPressure',
         resource: 'ephemeral-storage',
-        availableBytes: freeDisk(),
-        thresholdBytes: rootDisk.sizeBytes * minDiskShare,
+        availableBytes: freeBefore,
+        thresholdBytes: Math.max(config.evictionNodeFsBytes, config.evictionImageFsBytes),
       },
     ];
-    const met = signals.filter(({ availableBytes, thresholdBytes }) => availableBytes < thresholdBytes);
+    const met = signals.filter(({ availableBytes, thresholdBytes }) => thresholdBytes > 0 && availableBytes < thresholdBytes);
     this.#notePressures(met);
-    if (host.os.allocatedBytes('/') > 0 && this.#enforceLimits(stats)) return;
-    if (met[0] !== undefined) this.#evictOne(met[0], stats);
+    const overLimit = host.os.allocatedBytes('/') > 0 ? this.#enforceLimits(stats) : [];
+    if (overLimit.length > 0) return yield* this.#waitForCleanUp(overLimit);
+    const [signal] = met;
+    if (signal !== undefined) this.#kubelet.recordNode('Warning', 'EvictionThresholdMet', `Attempting to reclaim ${signal.resource}`);
+    if (signal?.pressure === 'DiskPressure' || freeBefore < rootDisk.sizeBytes * imageGcShare) {
+      yield* this.#reclaimDisk();
+      if (freeDisk() < rootDisk.sizeBytes * imageGcShare) this.#warnOfFullDisk(freeBefore, freeDisk() - freeBefore);
+    }
+    if (signal === undefined || (signal.pressure === 'DiskPressure' && freeDisk() >= signal.thresholdBytes)) return false;
+    const victim = this.#evictOne(signal, stats);
+    return victim !== undefined && (yield* this.#waitForCleanUp([victim]));
+  }
+
+  *#waitForCleanUp(evicted: readonly PodWorker[]): Task<true> {
+    for (let second = 0; second < cleanUpSeconds; second++) {
+      yield* this.#kubelet.host.clock.sleep(1000);
+      if (evicted.every(({ isTerminated, volumes }) => isTerminated && !volumes.isMounted)) break;
+    }
+    return true;
   }
 
   #warnOfFullDisk(freeBytes: number, freedBytes: number): void {
@@ -148,16 +165,16 @@ export class EvictionManager {
       });
   }
 
-  /** Returns whether a pod was evicted. */
-  #enforceLimits(stats: readonly ContainerStats[]): boolean {
-    let hasEvicted = false;
+  /** Returns the pods that it evicted. */
+  #enforceLimits(stats: readonly ContainerStats[]): readonly PodWorker[] {
+    const evicted: PodWorker[] = [];
     for (const use of this.#measure('ephemeral-storage', stats)) {
       const message = this.#findExceededLimit(use);
       if (message === undefined) continue;
       use.worker.evict(message, false);
-      hasEvicted = true;
+      evicted.push(use.worker);
     }
-    return hasEvicted;
+    return evicted;
   }
 
   #findExceededLimit({ worker: { pod, uid }, total, byContainer }: PodUsage): string | undefined {
@@ -180,17 +197,16 @@ export class EvictionManager {
   }
 
   /** Pods that use more than they request go first, among them those of lower priority, among them the one furthest above its request. */
-  #evictOne({ resource, availableBytes, thresholdBytes }: Signal, stats: readonly ContainerStats[]): void {
-    this.#kubelet.recordNode('Warning', 'EvictionThresholdMet', `Attempting to reclaim ${resource}`);
+  #evictOne({ resource, availableBytes, thresholdBytes }: Signal, stats: readonly ContainerStats[]): PodWorker | undefined {
     const excess = ({ worker, total }: PodUsage): number => total - (podRequests(worker.pod)[resource] ?? 0);
     const priority = ({ worker }: PodUsage): number => worker.pod.spec.priority ?? 0;
     const [victim] = this.#measure(resource, stats).sort(
       (a, b) => Number(excess(b) > 0) - Number(excess(a) > 0) || priority(a) - priority(b) || excess(b) - excess(a),
     );
-    if (victim === undefined) return;
+    if (victim === undefined) return undefined;
+    const threshold = thresholdBytes % 1024 === 0 ? kibibytes(thresholdBytes) : thresholdBytes;
     let message =
-      `The node was low on resource: ${resource}. ` +
-      `Threshold quantity: ${kibibytes(thresholdBytes)}, available: ${kibibytes(availableBytes)}. `;
+      `The node was low on resource: ${resource}. ` + `Threshold quantity: ${threshold}, available: ${kibibytes(availableBytes)}. `;
     for (const { name, resources } of victim.worker.pod.spec.containers) {
       const used = victim.byContainer.get(name) ?? 0;
       const request = resources?.requests?.[resource] ?? '0';
@@ -198,5 +214,6 @@ export class EvictionManager {
         message += `Container ${name} was using ${kibibytes(used)}, request is ${request}, has larger consumption of ${resource}. `;
     }
     victim.worker.evict(message, true);
+    return victim.worker;
   }
 }

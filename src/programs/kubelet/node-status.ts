@@ -49,7 +49,7 @@ export function computeCapacity(facts: Pick<NodeFacts, 'config' | 'cores' | 'mem
     },
     allocatable: {
       cpu: cpuMilli % 1000 === 0 ? String(cpuMilli / 1000) : `${cpuMilli}m`,
-      'ephemeral-storage': '56453061334',
+      'ephemeral-storage': canonicalQuantity(String(rootDisk.sizeBytes - config.evictionNodeFsBytes)),
       'hugepages-1Gi': '0',
       'hugepages-2Mi': '0',
       memory: canonicalQuantity(`${kept}Ki`),

@@ -12,8 +12,11 @@ export const systemMemoryBytes = 300 << 20;
 export function* watchUsage({ host, config, runtime, eviction }: Kubelet): Task<void> {
   let before = new Map<string, number>();
   let lastTraced = '';
+  let sampledMs = host.clock.nowMs();
+  let hasEvicted = false;
   for (;;) {
-    yield* host.clock.sleep(periodMs);
+    if (!hasEvicted) yield* host.clock.sleep(periodMs);
+    hasEvicted = false;
     let stats;
     try {
       ({ stats } = yield* runtime.call('RuntimeService/ListContainerStats', {}));
@@ -21,6 +24,8 @@ export function* watchUsage({ host, config, runtime, eviction }: Kubelet): Task<
       if (!(error instanceof RuntimeFailure)) throw error;
       continue;
     }
+    const elapsedMs = host.clock.nowMs() - sampledMs;
+    sampledMs += elapsedMs;
     let spentMs = 0;
     let memory = systemMemoryBytes;
     for (const { id, cpuMs, memoryBytes } of stats) {
@@ -28,12 +33,12 @@ export function* watchUsage({ host, config, runtime, eviction }: Kubelet): Task<
       memory += memoryBytes;
     }
     try {
-      yield* eviction.synchronize(stats, memory);
+      hasEvicted = yield* eviction.synchronize(stats, memory);
     } catch (error) {
       if (!(error instanceof RuntimeFailure)) throw error;
     }
     before = new Map(stats.map(({ id, cpuMs }) => [id, cpuMs]));
-    const cpuMilli = Math.round((1000 * spentMs) / periodMs);
+    const cpuMilli = Math.round((1000 * spentMs) / elapsedMs);
     const text = `${Math.round(cpuMilli / 5)} ${Math.round(memory / (8 << 20))}`;
     if (text === lastTraced) continue;
     lastTraced = text;
