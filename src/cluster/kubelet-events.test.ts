@@ -119,6 +119,35 @@ it('a ConfigMap is mounted read-only, follows a change late, and outlives its ob
   expect(sh('kubectl get pod reader --no-headers; kubectl exec reader -- cat /v/a')).toMatch(/Running +1 .*\n3$/);
 });
 
+it('the keys of a volume are links into ..data, which leads to a new folder after each change', () => {
+  const inPod = (script: string): string => sh(`kubectl exec linked -- sh -c '${script}'`);
+  sh('kubectl create configmap linked --from-literal=a=1');
+  apply(pod('linked', mounted, volume('configMap: {name: linked, items: [{key: a, path: a}, {key: a, path: d/b}]}')));
+  sh('kubectl wait --for=condition=Ready pod/linked');
+  const version = inPod('sleep 2; readlink /v/..data').trim();
+  expect(version).toMatch(/^\.\.2026(_\d\d){5}\.\d+$/);
+  expect(sh('kubectl exec linked -- ls -lA /v').replace(/^(.).* \d\d:\d\d/gm, '$1')).toBe(
+    `d ${version}\nl ..data -> ${version}\nl a -> ..data/a\nl d -> ..data/d\n`,
+  );
+  expect(inPod('cd /v; echo *; find . -type f; cat a d/b ..data/a')).toBe(`a d\n./${version}/a\n./${version}/d/b\n111`);
+  expect(inPod('cp -r /v /tmp/r; cp -rL /v /tmp/l; find /tmp/l -type l; readlink /tmp/r/a; cat /tmp/[lr]/d/b')).toBe('..data/a\n11');
+  sh(`kubectl patch cm linked -p '{"data":{"a":"2"}}'; sleep 1; kubectl annotate pod linked a=b; sleep 1`);
+  expect(inPod(`test -e /v/${version} || cat /v/..data/a`)).toBe('2');
+});
+
+it('/var/log/containers links to the log of each container, and a collector needs /var/log/pods too', () => {
+  const collector = (name: string, path: string): string =>
+    pod(name, `command: [sleep, 1h], volumeMounts: [{name: v, mountPath: ${path}}]`, volume(`hostPath: {path: ${path}}`));
+  apply(collector('whole', '/var/log') + collector('half', '/var/log/containers'));
+  sh('kubectl wait --for=condition=Ready pod/whole pod/half');
+  expect(sh('ssh minikube ls -l /var/log/containers')).toMatch(/ half_default_c-\w{64}.log -> .var.log.pods.default_half_[-\w]+.c.0.log/);
+  const read = (name: string, of: string): string => ask(`kubectl exec ${name} -- sh -c 'cat /var/log/containers/${of}_*'`);
+  expect(read('whole', 'linked')).toMatch(/^2026\S+ stdout F /);
+  expect(read('whole', 'half')).toBe('');
+  expect(read('half', 'linked')).toContain('No such file or directory');
+  expect(sh('kubectl delete pod half --now >/dev/null; sleep 2; ssh minikube ls /var/log/containers /var/log/pods')).not.toContain('half');
+});
+
 it('a resize is told from start to end, or why it waits', () => {
   apply(pod('sized', 'resources: {requests: {cpu: 100m}}') + pod('neighbour', 'resources: {requests: {cpu: "1"}}'));
   const resize = (cpu: string) =>

@@ -40,6 +40,20 @@ export interface Disk {
   readonly mountPoints: readonly string[];
   /** Sets the given attributes and keeps the others. Removing the file clears them. */
   setAttributes(path: string, attributes: FileAttributes): void;
+  /** From now on this process also sees the machine's `ComputedFiles`. Shells and their tools ask for that; it makes each access slower. */
+  showComputedFiles(): void;
+}
+
+/** Links and other names that a machine has without storing them. All paths are the machine's, and their folders contain no links. */
+export interface ComputedFiles {
+  /** The target, if the path is a computed link. */
+  linkAt(path: string): string | undefined;
+  /** Where the content of a path is stored. */
+  storedAt(path: string): string;
+  /** Whether the path is an empty file if nothing is stored there. */
+  isEmptyFile(path: string): boolean;
+  /** All files and links below a folder, in any order. */
+  list(folder: string): readonly string[];
 }
 
 export interface FileAttributes {

@@ -2,7 +2,7 @@
 import type { Proc, Signal } from './proc.ts';
 import type { Task, TaskHandle, Wait } from './task.ts';
 import type { Network, TrackedConnection, Transport } from './network-api.ts';
-import type { Disk } from './disk-api.ts';
+import type { ComputedFiles, Disk } from './disk-api.ts';
 
 export type * from './disk-api.ts';
 export type * from './network-api.ts';
@@ -355,6 +355,8 @@ export interface OperatingSystem {
   hasProgram(name: string): boolean;
   /** The sum of `FileAttributes.allocatedBytes` below a folder. Disks attached below /mnt do not count for `/`. */
   allocatedBytes(folder: string): number;
+  /** Replaces the machine's computed files. They outlive the caller. */
+  provideFiles(files: ComputedFiles): void;
   /** Machine facts. */
   readonly cores: number;
   readonly memoryBytes: number;

@@ -1,5 +1,5 @@
 // The disk as one process sees it: through its mounts, and with its user's permissions.
-import type { Disk, FileAttributes, Mailbox, SpawnOptions } from '../host.ts';
+import type { ComputedFiles, Disk, FileAttributes, Mailbox, SpawnOptions } from '../host.ts';
 import type { Task } from '../task.ts';
 import { DiskFull } from './disk-full.ts';
 import { type Tmpfs, type Mount, setgid, MachineDisk } from './disk.ts';
@@ -43,6 +43,7 @@ export class DiskView implements Disk {
   private readonly isRootReadOnly: boolean;
   private readonly user: SpawnOptions['user'];
   private readonly owner: { readonly dead: boolean };
+  private computed: ComputedFiles | undefined;
 
   /** Watches end when `owner` dies. */
   constructor(
@@ -63,8 +64,21 @@ export class DiskView implements Disk {
     return this.mounts.map((mount) => mount.path);
   }
 
+  showComputedFiles(): void {
+    this.computed = this.disk.computed;
+  }
+
+  private get hasLinks(): boolean {
+    return this.disk.hasLinks || this.computed !== undefined;
+  }
+
+  /** `path` is the machine's. */
+  private linkAt(path: string): string | undefined {
+    return (this.disk.hasLinks ? this.disk.attributes(path).linkTo : undefined) ?? this.computed?.linkAt(path);
+  }
+
   readLink(path: string): string | undefined {
-    return this.disk.hasLinks ? this.disk.attributes(this.place(path, false).path).linkTo : undefined;
+    return this.hasLinks ? this.linkAt(this.shownPlace(path, false).path) : undefined;
   }
 
   realPath(path: string): string {
@@ -73,12 +87,12 @@ export class DiskView implements Disk {
 
   /** `alsoLast`: follow a link at the end too. After 40 links Linux gives up; here the path then leads nowhere. */
   private followLinks(path: string, alsoLast: boolean): string {
-    if (!this.disk.hasLinks) return path;
+    if (!this.hasLinks) return path;
     const parts = path.split('/');
     let done = '/';
     for (let links = 0; parts.length > 0 && links <= 40;) {
       const next = normalisePath(`${done}/${parts.shift() as string}`);
-      const target = parts.length > 0 || alsoLast ? this.disk.attributes(this.locate(next).path).linkTo : undefined;
+      const target = parts.length > 0 || alsoLast ? this.linkAt(this.locate(next).path) : undefined;
       if (target === undefined) done = next;
       else {
         links++;
@@ -93,7 +107,13 @@ export class DiskView implements Disk {
     return this.disk.ageMs(this.place(path, false).path);
   }
 
-  private place(path: string, followsLastLink = true): { readonly path: string; readonly readOnly: boolean } {
+  private place(path: string, followsLastLink = true): Pick<Place, 'path' | 'readOnly'> {
+    const place = this.shownPlace(path, followsLastLink);
+    return this.computed === undefined ? place : { path: this.computed.storedAt(place.path), readOnly: place.readOnly };
+  }
+
+  /** The place under its computed name, if it has one. */
+  private shownPlace(path: string, followsLastLink = true): Pick<Place, 'path' | 'readOnly'> {
     const place = this.locate(this.followLinks(path, followsLastLink));
     const cover = this.disk.tmpfs.length === 0 ? undefined : this.coverOf(place);
     return cover === undefined ? place : { path: moved(place.path, cover.path, cover.source), readOnly: false };
@@ -187,8 +207,10 @@ export class DiskView implements Disk {
   }
   read(path: string): unknown {
     if (path === '/proc/self/status' || path === '/proc/1/status') return statusText(this.user);
-    const own = this.disk.read(this.place(path).path);
+    const place = this.place(path).path;
+    const own = this.disk.read(place);
     if (own !== undefined) return own;
+    if (this.computed?.isEmptyFile(place) === true) return '';
     return this.imagePaths(path).length > 0 ? this.imageFiles?.[this.realPath(path)] : kernelSettings.get(path);
   }
   readText(path: string): string | undefined {
@@ -227,12 +249,13 @@ export class DiskView implements Disk {
     const real = this.followLinks(clean, true);
     if (real !== clean) return this.list(real).map((path) => moved(path, real, clean));
     const found = new Set(this.imagePaths(clean).filter((path) => path !== clean));
-    const source = this.place(clean).path;
-    for (const path of this.disk.list(source)) found.add(moved(path, source, clean));
+    const source = this.shownPlace(clean).path;
+    const files = this.computed ?? this.disk;
+    for (const path of files.list(source)) found.add(moved(path, source, clean));
     for (const mount of this.mounts) {
       if (!isUnder(mount.path, clean) || mount.path === clean) continue;
       if (this.disk.read(sourceOf(mount)) !== undefined) found.add(mount.path);
-      for (const path of this.disk.list(sourceOf(mount))) found.add(normalisePath(mount.path + path.slice(sourceOf(mount).length)));
+      for (const path of files.list(sourceOf(mount))) found.add(normalisePath(mount.path + path.slice(sourceOf(mount).length)));
     }
     return [...found].sort();
   }

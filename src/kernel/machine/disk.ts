@@ -1,5 +1,5 @@
 // A machine's disk. All data survives a process crash; synced data also survives a power loss.
-import type { FileAttributes, Mailbox, Random, SpawnOptions, TornRecord } from '../host.ts';
+import type { ComputedFiles, FileAttributes, Mailbox, Random, SpawnOptions, TornRecord } from '../host.ts';
 import { SimMailbox } from '../mailbox.ts';
 import type { Runner } from '../runner.ts';
 import type { Task } from '../task.ts';
@@ -62,6 +62,7 @@ export class MachineDisk {
   hasGroupFolders = false;
   /** Whether any file is a symbolic link. If not, paths are not searched for one. */
   hasLinks = false;
+  computed: ComputedFiles | undefined;
   /** Newest first. */
   tmpfs: readonly Tmpfs[] = [];
   private hasAllocations = false;

@@ -1,5 +1,5 @@
 // The operating system as a privileged process sees it.
-import type { NatService, OperatingSystem, PacketFilter, Route, SpawnOptions } from '../host.ts';
+import type { ComputedFiles, NatService, OperatingSystem, PacketFilter, Route, SpawnOptions } from '../host.ts';
 import { DiskView } from './disk-view.ts';
 import type { SimMachine } from './machine.ts';
 import type { SimProcess } from './process.ts';
@@ -63,6 +63,9 @@ export class ProcessOs implements OperatingSystem {
 
   allocatedBytes(folder: string) {
     return this.machine.disk.allocatedBytes(folder);
+  }
+  provideFiles(files: ComputedFiles): void {
+    this.machine.disk.computed = files;
   }
   mountTmpfs(path: string): void {
     const roots = new Set([...this.machine.table.values()].map(({ options }) => options.root));

@@ -9,6 +9,7 @@ import type { ContainerEvent } from '../../wire/cri.ts';
 import type { ClosableApiClient } from '../../client/rest-client.ts';
 import { createEventRecorder, type EventRecorder } from '../../client/event-recorder.ts';
 import { type RunningInformer, startInformer } from '../../client/informer.ts';
+import { KubeletFiles } from './computed-files.ts';
 import type { KubeletConfig } from './config.ts';
 import type { KubeletEvent } from './events.ts';
 import { Images } from './images.ts';
@@ -63,6 +64,7 @@ export class Kubelet {
 
   start(): void {
     const { tasks } = this.host;
+    this.host.os.provideFiles(new KubeletFiles(this));
     this.runtime.onChange((uid, event) => this.#onRuntimeChange(uid, event));
     tasks.spawn('pleg', this.runtime.run());
     new NodeHeartbeat(this).start();

@@ -53,6 +53,13 @@ export function treeOf(disk: Pick<Disk, 'list'>, path: string): readonly string[
   return [...found];
 }
 
+/** Like `disk.list`, but it enters links to folders, except those that lead in a circle. */
+export function listThroughLinks(disk: Disk, folder: string, entered: readonly string[] = []): readonly string[] {
+  const real = disk.realPath(folder);
+  if (entered.includes(real)) return [];
+  return disk.list(folder).flatMap((path) => (isFile(disk, path) ? path : listThroughLinks(disk, path, [...entered, real])));
+}
+
 /** A file's content as text; values that programs keep as objects are shown as JSON, logs as their lines. */
 export function readFileText(disk: Disk, path: string): string | undefined {
   return disk.mayRead(path) ? contentText(disk, path) : undefined;
@@ -60,7 +67,7 @@ export function readFileText(disk: Disk, path: string): string | undefined {
 
 /** The size of a file, or of all files below a folder. */
 export function usedBytes(disk: Disk, path: string): number {
-  const files = isFile(disk, path) ? [path] : disk.list(path);
+  const files = isFile(disk, path) ? [path] : disk.list(path).filter((file) => disk.readLink(file) === undefined);
   return files.reduce((sum, file) => sum + (disk.attributes(file).allocatedBytes ?? contentText(disk, file)?.length ?? 0), 0);
 }
 

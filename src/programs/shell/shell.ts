@@ -63,6 +63,7 @@ export class Shell {
     readonly applets: Applets,
   ) {
     this.os = osOf(host);
+    host.disk.showComputedFiles();
     this.expansion = new Expansion(this);
     for (const [key, value] of Object.entries(host.env)) {
       this.variables.set(key, value);

@@ -260,6 +260,7 @@ const disk: Disk = {
   attributes: () => ({}),
   readLink: () => undefined,
   realPath: (path) => path,
+  showComputedFiles: () => undefined,
   ageMs: unsupported,
   mayRead: () => true,
   refusesWrite: unsupported,

@@ -16,7 +16,7 @@ export function readVariable({ env, disk }: Host, name: string): string | undefi
  */
 export function* runInitScripts(host: Host, commands: Readonly<Record<string, string>>, env = host.env): Task<void> {
   const lines = Object.entries({ '.sh': '. "$0"', ...commands });
-  for (const file of host.disk.list(initFolder)) {
+  for (const file of host.disk.list(initFolder).filter((path) => !path.startsWith(`${initFolder}/.`))) {
     const line = lines.find(([ending]) => file.endsWith(ending))?.[1];
     host.output.write(`/usr/local/bin/docker-entrypoint.sh: ${line === undefined ? 'ignoring' : 'running'} ${file}\n`);
     if (line === undefined) continue;

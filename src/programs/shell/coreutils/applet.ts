@@ -7,6 +7,7 @@ export function applet(name: string, main: (host: Host, args: readonly string[])
   return {
     name,
     *main(host, args) {
+      host.disk.showComputedFiles();
       if (host.signals.isInit === true) host.signals.catchTerminate();
       try {
         return yield* main(host, args);
@@ -30,6 +31,7 @@ export function simple(name: string, main: (host: Host, args: readonly string[])
   return {
     name,
     *main(host, args) {
+      host.disk.showComputedFiles();
       try {
         return main(host, args);
       } catch (error) {

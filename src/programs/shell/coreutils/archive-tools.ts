@@ -1,7 +1,7 @@
-// tar as busybox has it; the archives themselves are wire/tar.ts.
+// tar as busybox has it, always with -h: it follows links; the archives themselves are wire/tar.ts.
 import type { Host, Program } from '../../../kernel/host.ts';
 import { type ArchiveEntry, readArchive, writeArchive } from '../../../wire/tar.ts';
-import { absolutePath, folderMarker, isFile, isFolder, readFileText } from '../files.ts';
+import { absolutePath, folderMarker, isFile, isFolder, listThroughLinks, readFileText } from '../files.ts';
 import { applet, getopt, readAll } from './applet.ts';
 
 function collect(host: Host, operand: string, base: string): readonly ArchiveEntry[] | undefined {
@@ -11,7 +11,7 @@ function collect(host: Host, operand: string, base: string): readonly ArchiveEnt
   if (!isFolder(host.disk, path)) return undefined;
   const folders = new Set<string>([name]);
   const files: ArchiveEntry[] = [];
-  for (const file of host.disk.list(path)) {
+  for (const file of listThroughLinks(host.disk, path)) {
     const inside = file.slice(path === '/' ? 1 : path.length + 1);
     const parts = inside.split('/');
     for (let i = 1; i < parts.length; i++) folders.add(`${name}/${parts.slice(0, i).join('/')}`);

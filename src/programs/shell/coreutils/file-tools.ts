@@ -1,6 +1,17 @@
 // cat ls mkdir rmdir rm cp mv touch tee find basename dirname stat chmod
 import type { Host, Program } from '../../../kernel/host.ts';
-import { absolutePath, contentText, entriesOf, exists, folderMarker, isFile, isFolder, treeOf, usedBytes } from '../files.ts';
+import {
+  absolutePath,
+  contentText,
+  entriesOf,
+  exists,
+  folderMarker,
+  isFile,
+  isFolder,
+  listThroughLinks,
+  treeOf,
+  usedBytes,
+} from '../files.ts';
 import { globToRegExp } from '../glob.ts';
 import { entryPathOf, isRealFolder, makeLink } from './link-tools.ts';
 import { formatDate } from './system-tools.ts';
@@ -28,7 +39,7 @@ const ls = simple('ls', (host, args) => {
   const row = (name: string, path: string): string => {
     const folder = !isFile(host.disk, path);
     if (!long) return name + (folder && (flags.has('F') || flags.has('p')) ? '/' : '');
-    const link = host.disk.readLink(path);
+    const link = flags.has('L') ? undefined : host.disk.readLink(path);
     const size = link?.length ?? (folder ? 4096 : usedBytes(host.disk, path));
     const { uid = 0, gid = 0 } = link === undefined ? host.disk.attributes(path) : {};
     const mode = `${folder ? 'd' : '-'}${permissionText(modeOf(host, path))}`;
@@ -237,7 +248,7 @@ function copy(host: Host, name: string, args: readonly string[], move: boolean):
   for (const operand of operands.slice(0, -1)) {
     const from = absolutePath(host, operand);
     const goal = intoFolder ? `${to === '/' ? '' : to}/${from.slice(from.lastIndexOf('/') + 1)}` : to;
-    const keepsLink = (move || flags.has('a')) && host.disk.readLink(from) !== undefined;
+    const keepsLink = (move || flags.has('a')) && !flags.has('L') && host.disk.readLink(from) !== undefined;
     const clash = findClash(host, from, goal, keepsLink);
     if (clash !== undefined) {
       host.output.error(`${name}: '${operand}' to '${target}': ${clash}\n`);
@@ -250,7 +261,8 @@ function copy(host: Host, name: string, args: readonly string[], move: boolean):
         keepFolder(host, from);
       }
     } else if (isFolder(host.disk, from) && (move || flags.has('r') || flags.has('R') || flags.has('a'))) {
-      for (const file of host.disk.list(from)) copyEntry(host, file, goal + file.slice(from.length));
+      if (flags.has('L')) for (const file of listThroughLinks(host.disk, from)) copyFile(host, file, goal + file.slice(from.length));
+      else for (const file of host.disk.list(from)) copyEntry(host, file, goal + file.slice(from.length));
       if (move) {
         removeTree(host, from);
         keepFolder(host, from);
@@ -294,19 +306,23 @@ const tee = applet('tee', function* (host, args) {
   return 0;
 });
 
-const find = simple('find', (host, args) => {
+const find = simple('find', (host, given) => {
+  const follows = given[0] === '-L';
+  const args = given.slice(Number(follows));
   const start = args[0] !== undefined && !args[0].startsWith('-') ? args[0] : '.';
   const value = (name: string): string | undefined => (args.includes(name) ? args[args.indexOf(name) + 1] : undefined);
   const pattern = value('-name') === undefined ? undefined : globToRegExp(value('-name') as string);
   const type = value('-type');
   const root = absolutePath(host, start);
   const found = new Set<string>();
-  if (type !== 'f') found.add(start);
+  const showsFolders = type === undefined || type === 'd';
+  if (showsFolders) found.add(start);
   const prefix = root === '/' ? '/' : `${root}/`;
-  for (const path of host.disk.list(root)) {
+  for (const path of follows ? listThroughLinks(host.disk, root) : host.disk.list(root)) {
     const parts = path.slice(prefix.length).split('/');
-    if (type !== 'f') for (let i = 1; i < parts.length; i++) found.add(`${start === '/' ? '' : start}/${parts.slice(0, i).join('/')}`);
-    if (type !== 'd' && parts[parts.length - 1] !== folderMarker) found.add(`${start === '/' ? '' : start}/${parts.join('/')}`);
+    if (showsFolders) for (let i = 1; i < parts.length; i++) found.add(`${start === '/' ? '' : start}/${parts.slice(0, i).join('/')}`);
+    const own = follows || host.disk.readLink(path) === undefined ? 'f' : 'l';
+    if ((type ?? own) === own && parts[parts.length - 1] !== folderMarker) found.add(`${start === '/' ? '' : start}/${parts.join('/')}`);
   }
   for (const path of [...found].sort())
     if (pattern === undefined || pattern.test(path.slice(path.lastIndexOf('/') + 1))) host.output.write(`${path}\n`);
