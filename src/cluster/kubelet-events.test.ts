@@ -17,6 +17,18 @@ const eventsOf = (name: string): string =>
   );
 const statusOf = (name: string): string => sh(`kubectl get pod ${name} --no-headers`).split(/\s+/).slice(1, 3).join(' ');
 
+const device = 'volumeDevices: [{name: v, devicePath: /dev/xvda}]';
+const claimed = (name: string): string => volume(`persistentVolumeClaim: {claimName: ${name}}`);
+const localVolume = (name: string, path: string, mode: string): string => `
+{apiVersion: v1, kind: PersistentVolume, metadata: {name: ${name}},
+  spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], storageClassName: ${name}, volumeMode: ${mode}, local: {path: ${path}},
+  nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: a, operator: DoesNotExist}]}]}}}}
+---
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: ${name}},
+  spec: {storageClassName: ${name}, volumeMode: ${mode}, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+---
+`;
+
 const creating = '0/1 ContainerCreating';
 const running = '1/1 Running';
 const fromFile = (key: string): string => `env: [{name: A, valueFrom: {fileKeyRef: {volumeName: v, path: env, key: ${key}}}}]`;
@@ -34,7 +46,10 @@ const cases: readonly (readonly [string, string, string, string])[] = [
   [mounted, volume('configMap: {name: conf, items: [{key: b, path: b}]}'), creating, 'configmap references non-existent config key: b'],
   [mounted, volume('nfs: {server: nas, path: /x}'), creating, 'exit status 32\nMounting command: mount\nMounting arguments: -t nfs nas:/x'],
   [mounted, volume('csi: {driver: a.example}'), creating, 'driver name a.example not found in the list of registered CSI drivers'],
-  [mounted, volume('persistentVolumeClaim: {claimName: local}'), creating, 'NewMounter initialization failed for volume "disk" : path'],
+  [mounted, claimed('disk'), creating, 'NewMounter initialization failed for volume "disk" : path'],
+  [device, claimed('disk'), creating, 'volume v has volumeMode Filesystem, but is specified in volumeDevices'],
+  [mounted, claimed('raw'), creating, 'volume v has volumeMode Block, but is specified in volumeMounts'],
+  [device, claimed('raw'), creating, 'FailedMapVolume: MapVolume.EvalHostSymlinks failed for volume "raw" : lstat /dev/sdb: no such file'],
   [mounted, `nodeName: minikube, ${volume('persistentVolumeClaim: {claimName: unbound}')}`, creating, 'unbound: PVC is not bound'],
   ['', volume('secret: {secretName: unused}'), running, ''],
   ['volumeMounts: [{name: v, mountPath: /v, subPathExpr: $(X)}]', volume('emptyDir: {}'), '0/1 CreateContainerConfigError', 'value for X'],
@@ -75,12 +90,8 @@ const objects = `
 ---
 {apiVersion: node.k8s.io/v1, kind: RuntimeClass, metadata: {name: gvisor}, handler: runsc}
 ---
-{apiVersion: v1, kind: PersistentVolume, metadata: {name: disk}, spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce],
-  local: {path: /mnt/a}, nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: a, operator: DoesNotExist}]}]}}}}
----
-{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: local},
-  spec: {storageClassName: "", accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
----
+${localVolume('disk', '/mnt/a', 'Filesystem')}
+${localVolume('raw', '/dev/sdb', 'Block')}
 {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: unbound},
   spec: {storageClassName: none, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
 ---
@@ -146,6 +157,16 @@ it('/var/log/containers links to the log of each container, and a collector need
   expect(read('whole', 'half')).toBe('');
   expect(read('half', 'linked')).toContain('No such file or directory');
   expect(sh('kubectl delete pod half --now >/dev/null; sleep 2; ssh minikube ls /var/log/containers /var/log/pods')).not.toContain('half');
+});
+
+it('a local volume keeps the fsGroup of the pod that mounted it first', () => {
+  sh('ssh minikube mkdir -p /mnt/a');
+  for (const gid of [10, 20]) {
+    apply(pod(`group${gid}`, mounted, `securityContext: {fsGroup: ${gid}}, ${claimed('disk')}`));
+    expect(sh(`kubectl wait --for=condition=Ready pod/group${gid} >/dev/null; kubectl exec group${gid} -- stat -c %g /v`)).toBe('10\n');
+  }
+  expect(eventsOf('group10')).not.toContain('Warning');
+  expect(eventsOf('group20')).toContain('Warning AlreadyMountedVolume: The requested fsGroup is 20, but the volume disk has GID 10.');
 });
 
 it('a resize is told from start to end, or why it waits', () => {

@@ -65,6 +65,8 @@ export interface FileAttributes {
   readonly medium?: 'tmpfs';
   /** Of a folder that is a file system of its own (a tmpfs or an attached disk): its capacity. */
   readonly sizeBytes?: number;
+  /** The file is a raw disk of `sizeBytes`. */
+  readonly isBlockDevice?: true;
   /** Makes a file a symbolic link to this path. */
   readonly linkTo?: string;
   /** Of a file: the disk space that `fallocate` gave it. Contents themselves count as nothing. */

@@ -135,6 +135,20 @@ describe('AKS', () => {
     expect(sh('kubectl exec deploy/db -- sh -c "fallocate -l 2G /data/big; df -h /data"')).toMatch(/ 3.0G +2.0G /);
   });
 
+  it('hands a raw disk to one pod after another as a device', () => {
+    const { sh, ask, apply, until } = on('aks');
+    const raw = database('volumeMode: Block,')
+      .replace('volumeMounts', 'volumeDevices')
+      .replace('mountPath: /data', 'devicePath: /dev/xvda');
+    apply(raw.replace(/\b(data|db)\b/g, 'raw'));
+    until('kubectl describe pod -l app=raw', /Ready: +True[^]*SuccessfulMountVolume.*globalMapPath[^]*volumeMapPath/);
+    expect(sh('kubectl exec deploy/raw -- sh -c "echo kept > /dev/xvda; test -b /dev/xvda && ls -l /dev/xvda"')).toMatch(/^brw-rw----/);
+    sh('kubectl delete pod -l app=raw; kubectl rollout status deploy/raw');
+    expect(sh('kubectl exec deploy/raw -- cat /dev/xvda')).toBe('kept\n');
+    expect(ask('kubectl exec deploy/raw -- dd if=/dev/zero of=/dev/xvda bs=1M count=1025')).toContain('No space left on device');
+    sh('kubectl delete deploy/raw pvc/raw');
+  });
+
   it('removes the Node of a deleted instance, and replaces the instance', () => {
     const { sh, until } = on('aks');
     sh('az vmss delete-instances --instance-ids 0');

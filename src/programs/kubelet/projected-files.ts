@@ -10,11 +10,13 @@ import { podField, resourceField } from './env.ts';
 import type { Kubelet } from './kubelet.ts';
 import type { VolumeSource } from './types.ts';
 
-/** A volume cannot be set up now. The message becomes a FailedMount event, whose first words name the step that failed. */
+export const mapSteps = ['FindMapperPluginBySpec', 'EvalHostSymlinks', 'MapBlockVolume'] as const;
+
+/** A volume cannot be set up now. The message becomes an event, whose first words name the step that failed. */
 export class MountError extends Error {
   constructor(
     message: string,
-    readonly step: 'lookup' | 'NewMounter initialization' | 'SetUp' = 'SetUp',
+    readonly step: 'lookup' | 'NewMounter initialization' | 'SetUp' | (typeof mapSteps)[number] = 'SetUp',
   ) {
     super(message);
   }

@@ -7,15 +7,16 @@ import { refs } from '../../client/resources.ts';
 import type { PrivilegedHost } from '../../kernel/host.ts';
 import type { Task, TaskHandle } from '../../kernel/task.ts';
 import type { ContainerConfig, Mount } from '../../wire/cri.ts';
+import { findLocalDevice, isListedIn, openDevice, recordMapped, requireFittingMode } from './block-volumes.ts';
 import { ConfigError, expand } from './env.ts';
 import type { KubeletEvent } from './events.ts';
 import { isOnDisk, prepareHostPath } from './host-path.ts';
 import { hostsFileOf } from './hosts-file.ts';
 import type { Kubelet } from './kubelet.ts';
 import { referencesOf } from './object-cache.ts';
-import { MountError, ProjectedFiles } from './projected-files.ts';
+import { mapSteps, MountError, ProjectedFiles } from './projected-files.ts';
 import { podKey } from './types.ts';
-import { uniqueVolumeName } from '../../api/storage/csi-names.ts';
+import { type CsiVolume, uniqueVolumeName } from '../../api/storage/csi-names.ts';
 import { keepExpanded, waitForAttach } from './attached-volumes.ts';
 
 export const podFolder = (uid: string): string => `/var/lib/kubelet/pods/${uid}`;
@@ -80,8 +81,8 @@ export class PodVolumes {
       } catch (error) {
         if (!(error instanceof MountError || isRequestError(error))) throw error;
         hasFailed = true;
-        const message = failureText(source.name, error);
-        this.#kubelet.record(pod, 'Warning', 'FailedMount', message);
+        const { reason, message } = describeFailure(source.name, error);
+        if (reason !== undefined) this.#kubelet.record(pod, 'Warning', reason, message);
         this.#host.trace.emit<KubeletEvent>({ type: 'kubelet.mount-failed', pod: podKey(pod), uid: this.#uid, message });
       }
     }
@@ -144,6 +145,11 @@ export class PodVolumes {
         readonly: isReadOnly,
         propagation: mount.mountPropagation,
       });
+    }
+    for (const { name, devicePath } of container.volumeDevices ?? []) {
+      const device = this.#folders.get(name);
+      if (device === undefined) throw new ConfigError(`cannot find volume "${name}" to pass into container "${container.name}"`);
+      mounts.push({ containerPath: devicePath, hostPath: device, readonly: isReadOnlyVolume(pod, name) });
     }
     if (!mounts.some((mount) => mount.containerPath === '/etc/hosts'))
       mounts.push({ containerPath: '/etc/hosts', hostPath: this.#writeHosts(pod, podIP), readonly: false });
@@ -262,39 +268,57 @@ export class PodVolumes {
     }
   }
 
-  /** Mounts the volume of a bound claim, and writes its name into `source`. */
+  /** Mounts or maps the volume of a bound claim, and writes the PersistentVolume's name into `source`. */
   *#mountClaim(pod: Pod, claimName: string, source: { name: string }): Task<string> {
     const volume = yield* this.#findVolume(pod.metadata.namespace ?? 'default', claimName);
+    requireFittingMode(pod, source.name, volume);
+    const isNew = !this.#folders.has(source.name);
     const { name } = volume.metadata;
     source.name = name;
-    const gid = pod.spec.securityContext?.fsGroup;
-    if (volume.spec.csi !== undefined) {
-      this.inUse = [...new Set([...this.inUse, uniqueVolumeName(volume.spec.csi)])];
-      const folder = yield* waitForAttach(this.#kubelet, volume.spec.csi);
-      if (folder === undefined) throw new MountError('timed out waiting for the volume to be attached');
-      // A new disk gets a file system of its full size.
-      const { mode = 0o755, sizeBytes = wholeValue(volume.spec.capacity?.['storage']) } = this.#host.disk.attributes(folder);
-      this.#host.disk.setAttributes(folder, gid === undefined ? { mode, sizeBytes } : { mode: mode | 0o2770, gid, sizeBytes });
-      this.#expanders ??= new Map();
-      if (!this.#expanders.has(claimName))
-        this.#expanders.set(claimName, this.#host.tasks.spawn('expand', keepExpanded(this.#kubelet, pod, claimName, folder)));
-      return folder;
+    const { csi, hostPath, nfs, local, volumeMode } = volume.spec;
+    if (volumeMode === 'Block') {
+      const device = csi === undefined ? findLocalDevice(this.#host.disk, volume) : yield* this.#mountDisk(pod, claimName, volume, csi);
+      if (isNew) recordMapped(this.#kubelet, pod, volume);
+      return device;
     }
-    const { hostPath, nfs, local } = volume.spec;
+    if (csi !== undefined) return yield* this.#mountDisk(pod, claimName, volume, csi);
     if (local === undefined) return yield* this.#mountOne(pod, { name, ...definedFields({ hostPath, nfs }) }, source);
-    const { disk } = this.#host;
-    if (!isOnDisk(disk, local.path)) throw new MountError(`path "${local.path}" does not exist`, 'NewMounter initialization');
-    // Unlike a hostPath, a local volume is handed to the pod's fsGroup.
-    if (gid !== undefined) disk.setAttributes(local.path, { mode: (disk.attributes(local.path).mode ?? 0o755) | 0o2770, gid });
+    if (!isOnDisk(this.#host.disk, local.path)) throw new MountError(`path "${local.path}" does not exist`, 'NewMounter initialization');
+    if (isNew) this.#handToGroup(pod, name, local.path);
     return local.path;
+  }
+
+  /** Returns the folder of an attached disk, or its device. */
+  *#mountDisk(pod: Pod, claimName: string, { spec }: PersistentVolume, csi: CsiVolume): Task<string> {
+    const { disk, tasks } = this.#host;
+    this.inUse = [...new Set([...this.inUse, uniqueVolumeName(csi)])];
+    const folder = yield* waitForAttach(this.#kubelet, csi);
+    if (folder === undefined) throw new MountError('timed out waiting for the volume to be attached');
+    const isBlock = spec.volumeMode === 'Block';
+    const gid = isBlock ? undefined : pod.spec.securityContext?.fsGroup;
+    // A new disk gets a file system of its full size.
+    const { mode = 0o755, sizeBytes = wholeValue(spec.capacity?.['storage']) } = disk.attributes(folder);
+    disk.setAttributes(folder, gid === undefined ? { mode, sizeBytes } : { mode: mode | 0o2770, gid, sizeBytes });
+    const path = isBlock ? openDevice(disk, folder, sizeBytes) : folder;
+    this.#expanders ??= new Map();
+    if (!this.#expanders.has(claimName))
+      this.#expanders.set(claimName, tasks.spawn('expand', keepExpanded(this.#kubelet, pod, claimName, path)));
+    return path;
+  }
+
+  /** Unlike a hostPath, a local volume is handed to the pod's fsGroup, unless another pod has it mounted. */
+  #handToGroup(pod: Pod, volume: string, path: string): void {
+    const wanted = pod.spec.securityContext?.fsGroup;
+    if (wanted === undefined) return;
+    const { mode = 0o755, gid = 0 } = this.#host.disk.attributes(path);
+    const isShared = [...this.#kubelet.workers.values()].some(({ volumes }) => [...volumes.#folders.values()].includes(path));
+    const warning = `The requested fsGroup is ${wanted}, but the volume ${volume} has GID ${gid}. The volume may not be shareable.`;
+    if (!isShared) this.#host.disk.setAttributes(path, { mode: mode | 0o2770, gid: wanted });
+    else if (gid !== wanted) this.#kubelet.record(pod, 'Warning', 'AlreadyMountedVolume', warning);
   }
 }
 
-function isUsed({ spec }: Pod, volume: string): boolean {
-  const uses = ({ volumeMounts, volumeDevices }: Container): boolean =>
-    volumeMounts?.some(({ name }) => name === volume) === true || volumeDevices?.some(({ name }) => name === volume) === true;
-  return spec.containers.some(uses) || spec.initContainers?.some(uses) === true || spec.ephemeralContainers?.some(uses) === true;
-}
+const isUsed = (pod: Pod, volume: string): boolean => isListedIn(pod, 'volumeMounts', volume) || isListedIn(pod, 'volumeDevices', volume);
 
 /** The files that the kubelet writes are always mounted read-only. */
 function isReadOnlyVolume({ spec }: Pod, name: string): boolean {
@@ -303,13 +327,15 @@ function isReadOnlyVolume({ spec }: Pod, name: string): boolean {
   return written !== undefined || volume?.persistentVolumeClaim?.readOnly === true;
 }
 
-function failureText(volume: string, error: Error): string {
+function describeFailure(volume: string, error: Error): { readonly reason?: string; readonly message: string } {
   const step = error instanceof MountError ? error.step : 'SetUp';
-  if (step !== 'lookup') return `MountVolume.${step} failed for volume "${volume}" : ${error.message}`;
-  return (
-    `Unable to attach or mount volumes: unmounted volumes=[${volume}], unattached volumes=[], ` +
-    `failed to process volumes=[${volume}]: ${error.message}`
-  );
+  // Upstream only logs that a type of volume cannot be a device.
+  if (step === 'FindMapperPluginBySpec') return { message: `MapVolume.${step} failed to find BlockVolumeMapper plugin. ${error.message}` };
+  const failed = `${step} failed for volume "${volume}" : ${error.message}`;
+  if (mapSteps.some((each) => each === step)) return { reason: 'FailedMapVolume', message: `MapVolume.${failed}` };
+  const lists = `unmounted volumes=[${volume}], unattached volumes=[], failed to process volumes=[${volume}]`;
+  const message = step === 'lookup' ? `Unable to attach or mount volumes: ${lists}: ${error.message}` : `MountVolume.${failed}`;
+  return { reason: 'FailedMount', message };
 }
 
 /** The nodes do not have the package nfs-common. */

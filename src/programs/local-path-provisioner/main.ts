@@ -144,6 +144,7 @@ class Provisioner {
   private *provision(name: string, claim: PersistentVolumeClaim, storageClass: StorageClass, node: string | undefined): Task<void> {
     if (storageClass.provisioner !== this.name) return;
     const { accessModes = [], volumeMode = 'Filesystem', resources } = claim.spec;
+    if (volumeMode === 'Block') throw new RetryError(`${this.name} does not support block volume provisioning`);
     if (accessModes.some((mode) => mode !== 'ReadWriteOnce' && mode !== 'ReadWriteOncePod'))
       throw new RetryError('NodePath only supports ReadWriteOnce and ReadWriteOncePod (1.22+) access modes');
     if (node === undefined) throw new RetryError('configuration error, no node was specified');

@@ -27,7 +27,9 @@ export function test(shell: Shell, args: readonly string[]): boolean {
       case '-h':
         return shell.host.disk.readLink(path(b)) !== undefined;
       case '-f':
-        return isFile(shell.host.disk, path(b));
+        return isFile(shell.host.disk, path(b)) && shell.host.disk.attributes(path(b)).isBlockDevice !== true;
+      case '-b':
+        return shell.host.disk.attributes(path(b)).isBlockDevice === true;
       case '-d':
         return !isFile(shell.host.disk, path(b)) && isFolder(shell.host.disk, path(b));
       case '-s':

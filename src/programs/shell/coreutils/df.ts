@@ -29,7 +29,7 @@ function fileSystems(disk: Disk): readonly FileSystem[] {
     const name = medium ?? `/dev/sd${String.fromCharCode(98 + disks++)}`;
     own.push({ name, path, size: Math.floor(sizeBytes / 1024), used: Math.ceil(usedBytes(disk, path) / 1024) });
   }
-  const onRoot = disk.list('/').filter((file) => !own.some(({ path }) => file.startsWith(`${path}/`)));
+  const onRoot = disk.list('/').filter((file) => !own.some(({ path }) => file === path || file.startsWith(`${path}/`)));
   const allocated = onRoot.reduce((sum, path) => sum + (disk.attributes(path).allocatedBytes ?? 0), 0);
   const used = Math.min(root.size, root.used + Math.ceil(allocated / 1024));
   return [{ ...root, name: isMachine ? '/dev/sda1' : root.name, used }, ...own];
@@ -57,7 +57,10 @@ function readable(kilobytes: number): string {
 export const df: Program = simple('df', (host, args) => {
   const { flags, operands } = getopt(args, '');
   const all = fileSystems(host.disk);
-  const shown = operands.length === 0 ? all : operands.map((operand) => holding(all, absolutePath(host, operand)));
+  const shown =
+    operands.length === 0
+      ? all.filter(({ path }) => host.disk.attributes(path).isBlockDevice !== true)
+      : operands.map((operand) => holding(all, absolutePath(host, operand)));
   const amount = flags.has('h') ? readable : String;
   const row = (cells: readonly string[]): string =>
     `${(cells[0] ?? '').padEnd(20)} ${(cells[1] ?? '').padStart(9)} ${(cells[2] ?? '').padStart(9)} ` +

@@ -1,4 +1,4 @@
-// cat ls mkdir rmdir rm cp mv touch tee find basename dirname stat chmod
+// cat ls mkdir rmdir rm cp mv touch tee basename dirname stat chmod
 import type { Host, Program } from '../../../kernel/host.ts';
 import {
   absolutePath,
@@ -12,7 +12,7 @@ import {
   treeOf,
   usedBytes,
 } from '../files.ts';
-import { globToRegExp } from '../glob.ts';
+import { find } from './find.ts';
 import { entryPathOf, isRealFolder, makeLink } from './link-tools.ts';
 import { formatDate } from './system-tools.ts';
 import { applet, getopt, inputs, simple } from './applet.ts';
@@ -42,7 +42,7 @@ const ls = simple('ls', (host, args) => {
     const link = flags.has('L') ? undefined : host.disk.readLink(path);
     const size = link?.length ?? (folder ? 4096 : usedBytes(host.disk, path));
     const { uid = 0, gid = 0 } = link === undefined ? host.disk.attributes(path) : {};
-    const mode = `${folder ? 'd' : '-'}${permissionText(modeOf(host, path))}`;
+    const mode = `${typeOf(host, path)}${permissionText(modeOf(host, path))}`;
     const date = formatDate(writtenMs(host, path), '%b %e %H:%M');
     return (
       `${link === undefined ? mode : 'lrwxrwxrwx'}    1 ${ownerText(uid).padEnd(8)} ` +
@@ -76,6 +76,11 @@ const ls = simple('ls', (host, args) => {
 });
 
 const writtenMs = ({ clock, disk }: Host, path: string): number => Math.ceil(clock.wallMs() - disk.ageMs(path));
+
+function typeOf({ disk }: Host, path: string): string {
+  if (disk.attributes(path).isBlockDevice === true) return 'b';
+  return isFile(disk, path) ? '-' : 'd';
+}
 
 function modeOf(host: Host, path: string): number {
   return host.disk.attributes(path).mode ?? (isFile(host.disk, path) ? 0o644 : 0o755);
@@ -306,29 +311,6 @@ const tee = applet('tee', function* (host, args) {
   return 0;
 });
 
-const find = simple('find', (host, given) => {
-  const follows = given[0] === '-L';
-  const args = given.slice(Number(follows));
-  const start = args[0] !== undefined && !args[0].startsWith('-') ? args[0] : '.';
-  const value = (name: string): string | undefined => (args.includes(name) ? args[args.indexOf(name) + 1] : undefined);
-  const pattern = value('-name') === undefined ? undefined : globToRegExp(value('-name') as string);
-  const type = value('-type');
-  const root = absolutePath(host, start);
-  const found = new Set<string>();
-  const showsFolders = type === undefined || type === 'd';
-  if (showsFolders) found.add(start);
-  const prefix = root === '/' ? '/' : `${root}/`;
-  for (const path of follows ? listThroughLinks(host.disk, root) : host.disk.list(root)) {
-    const parts = path.slice(prefix.length).split('/');
-    if (showsFolders) for (let i = 1; i < parts.length; i++) found.add(`${start === '/' ? '' : start}/${parts.slice(0, i).join('/')}`);
-    const own = follows || host.disk.readLink(path) === undefined ? 'f' : 'l';
-    if ((type ?? own) === own && parts[parts.length - 1] !== folderMarker) found.add(`${start === '/' ? '' : start}/${parts.join('/')}`);
-  }
-  for (const path of [...found].sort())
-    if (pattern === undefined || pattern.test(path.slice(path.lastIndexOf('/') + 1))) host.output.write(`${path}\n`);
-  return 0;
-});
-
 const basename = simple('basename', (host, args) => {
   let name = (args[0] ?? '').replace(/\/+$/, '').split('/').pop() ?? '';
   if (args[1] !== undefined && name.endsWith(args[1]) && name !== args[1]) name = name.slice(0, -args[1].length);
@@ -346,7 +328,7 @@ function statText(host: Host, path: string, shown: string, format: string): stri
   const { uid = 0, gid = 0 } = host.disk.attributes(path);
   const values: Readonly<Record<string, string>> = {
     a: modeOf(host, path).toString(8),
-    A: `${isFile(host.disk, path) ? '-' : 'd'}${permissionText(modeOf(host, path))}`,
+    A: `${typeOf(host, path)}${permissionText(modeOf(host, path))}`,
     u: String(uid),
     U: ownerText(uid),
     g: String(gid),

@@ -1,0 +1,27 @@
+// find, with -L, -name and -type.
+import { absolutePath, folderMarker, listThroughLinks } from '../files.ts';
+import { globToRegExp } from '../glob.ts';
+import { simple } from './applet.ts';
+
+export const find = simple('find', (host, given) => {
+  const follows = given[0] === '-L';
+  const args = given.slice(Number(follows));
+  const start = args[0] !== undefined && !args[0].startsWith('-') ? args[0] : '.';
+  const value = (name: string): string | undefined => (args.includes(name) ? args[args.indexOf(name) + 1] : undefined);
+  const pattern = value('-name') === undefined ? undefined : globToRegExp(value('-name') as string);
+  const type = value('-type');
+  const root = absolutePath(host, start);
+  const found = new Set<string>();
+  const showsFolders = type === undefined || type === 'd';
+  if (showsFolders) found.add(start);
+  const prefix = root === '/' ? '/' : `${root}/`;
+  for (const path of follows ? listThroughLinks(host.disk, root) : host.disk.list(root)) {
+    const parts = path.slice(prefix.length).split('/');
+    if (showsFolders) for (let i = 1; i < parts.length; i++) found.add(`${start === '/' ? '' : start}/${parts.slice(0, i).join('/')}`);
+    const own = follows || host.disk.readLink(path) === undefined ? 'f' : 'l';
+    if ((type ?? own) === own && parts[parts.length - 1] !== folderMarker) found.add(`${start === '/' ? '' : start}/${parts.join('/')}`);
+  }
+  for (const path of [...found].sort())
+    if (pattern === undefined || pattern.test(path.slice(path.lastIndexOf('/') + 1))) host.output.write(`${path}\n`);
+  return 0;
+});
