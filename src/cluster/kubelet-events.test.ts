@@ -228,11 +228,49 @@ it('a pull from a registry that is off runs into its time limit', () => {
 });
 
 it('a pod cannot be killed while the runtime is down', () => {
-  sh('ssh minikube systemctl stop containerd; kubectl delete pod small --wait=false; sleep 5');
+  sh('ssh minikube systemctl stop containerd; kubectl delete pod small --wait=false; sleep 65');
+  expect(eventsOf('minikube')).toContain('Warning ContainerGCFailed: rpc error: code = Unavailable');
   expect(eventsOf('small')).toContain(
     'Warning FailedKillPod: error killing pod: failed to "KillContainer" for "c" with KillContainerError',
   );
   sh('ssh minikube systemctl start containerd; kubectl wait --for=delete pod/small');
+});
+
+it('an eviction that the runtime does not carry out exceeds its grace period', () => {
+  apply(pod('stubborn', `command: [sh, -c, 'while true; do sleep 1; done'], ${mounted}`, volume('emptyDir: {sizeLimit: 1Mi}')));
+  sh('kubectl wait --for=condition=Ready pod/stubborn; kubectl exec stubborn -- fallocate -l 2M /v/a');
+  until('kubectl events --for pod/stubborn', /Evicted/, 12);
+  sh('ssh minikube systemctl stop containerd; sleep 11; ssh minikube systemctl start containerd');
+  expect(eventsOf('stubborn')).toContain('Warning ExceededGracePeriod: Container runtime did not kill the pod');
+});
+
+it('of two manifests of one static pod, the backup wins', () => {
+  const write = (file: string) =>
+    sh(`echo '${pod('twin', `env: [{name: F, value: ${file}}]`)}' | ssh minikube tee /etc/kubernetes/manifests/${file}`);
+  ['a.yaml', 'a.yaml.bak'].forEach(write);
+  until('kubectl exec twin-minikube -- env', /F=a.yaml.bak/, 30);
+});
+
+it('a kubelet without clusterDNS gives pods the name server of the node', () => {
+  const configure = (script: string) => sh(`ssh minikube "sed -i ${script} /var/lib/kubelet/config.yaml; systemctl restart kubelet"`);
+  configure('s/^clusterDNS/oldDNS/');
+  apply(pod('lost', ''));
+  sh('kubectl wait --for=condition=Ready pod/lost');
+  expect(sh('kubectl exec lost -- cat /etc/resolv.conf')).toBe(sh('ssh minikube cat /etc/resolv.conf'));
+  for (const name of ['lost', 'minikube']) expect(eventsOf(name)).toMatch(/Warning MissingClusterDNS: .* Falling back to "Default" policy/);
+  configure('s/^oldDNS/clusterDNS/');
+});
+
+it('with a shutdownGracePeriod, a reboot waits for the pods, and the control plane ends last', () => {
+  const settings = 'shutdownGracePeriod: 30s\nshutdownGracePeriodCriticalPods: 10s';
+  sh(`ssh minikube "echo '${settings}' >> /var/lib/kubelet/config.yaml; sync; systemctl restart kubelet"`);
+  apply(pod('slow', 'lifecycle: {preStop: {sleep: {seconds: 8}}}'));
+  sh('kubectl wait --for=condition=Ready pod/slow; ssh minikube reboot');
+  apply(pod('unwelcome', '', 'nodeName: minikube'));
+  expect(sh('sleep 5; kubectl describe node')).toMatch(/KubeletNotReady +node is shutting down[^]*Normal +Shutdown /);
+  until('kubectl get events', /Rebooted/);
+  expect(sh('kubectl get pods slow unwelcome -o jsonpath="{.items[*].status.reason}"')).toBe('Terminated NodeShutdown');
+  until('kubectl get pods -n kube-system -l tier=control-plane --no-headers', /^(.* 1\/1 +Running .*\n){4}$/);
 });
 
 it('a disk that images cannot free is reported', () => {

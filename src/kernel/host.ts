@@ -389,4 +389,6 @@ export interface OperatingSystem {
   onFirstEvent(type: string, action: () => void): void;
   /** Powers the machine off, and on again after 5 s. */
   reboot(): void;
+  /** Like systemd's inhibitor lock: `reboot` calls `announce`, then waits for the returned function, for at most `maxMs`. */
+  delayShutdown(maxMs: number, announce: () => void): () => void;
 }

@@ -26,6 +26,8 @@ export class SimMachine implements Machine, RoutedMachine {
   on = false;
   skewMs = 0;
   bootId = 0;
+  /** The process that delays a reboot. It counts only while it lives. */
+  inhibitor: { readonly owner: SimProcess; readonly maxMs: number; announce(): void; release?(): void } | undefined;
   readonly init: Units;
   private readonly firstBootMs: number;
   readonly table = new Map<number, SimProcess>();

@@ -24,10 +24,23 @@ export class ProcessOs implements OperatingSystem {
   }
   reboot(): void {
     const { machine } = this;
-    machine.world.fabric.later(0, () => {
+    const { inhibitor, bootId } = machine;
+    const { fabric } = machine.world;
+    const restart = (): void => {
+      if (!machine.on || machine.bootId !== bootId) return;
       machine.powerOff();
-      machine.world.fabric.later(rebootMs, () => machine.powerOn());
-    });
+      fabric.later(rebootMs, () => machine.powerOn());
+    };
+    const isDelayed = inhibitor !== undefined && !inhibitor.owner.dead;
+    fabric.later(isDelayed ? inhibitor.maxMs : 0, restart);
+    if (!isDelayed) return;
+    inhibitor.release = () => fabric.later(0, restart);
+    inhibitor.announce();
+  }
+  delayShutdown(maxMs: number, announce: () => void): () => void {
+    const inhibitor: SimMachine['inhibitor'] = { owner: this.caller, maxMs, announce };
+    this.machine.inhibitor = inhibitor;
+    return () => inhibitor.release?.();
   }
   onFirstEvent(type: string, action: () => void): void {
     this.machine.world.onFirstEvent(type, () => {

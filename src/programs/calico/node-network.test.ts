@@ -100,7 +100,10 @@ function createNetwork() {
         name: `w${n}`,
         address: `192.168.1.10${n}`,
         files,
-        units: [{ program: 'containerd' }, { program: 'kubelet', args: ['--kubeconfig=/etc/kubernetes/kubelet.conf'] }],
+        units: [
+          { program: 'containerd' },
+          { program: 'kubelet', args: ['--kubeconfig=/etc/kubernetes/kubelet.conf', '--cluster-dns=10.96.0.10'] },
+        ],
       })
       .powerOn();
   }

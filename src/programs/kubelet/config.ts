@@ -33,6 +33,8 @@ export interface KubeletConfig {
   readonly evictionMemoryBytes: number;
   readonly evictionNodeFsBytes: number;
   readonly evictionImageFsBytes: number;
+  /** By rising priority. Empty: a reboot does not wait for pods. */
+  readonly shutdownGroups: readonly ShutdownGroup[];
   readonly reservedCpuMilli: number;
   readonly reservedMemoryBytes: number;
   /** How long a round of the volume manager takes; 0 on nodes with a fake runtime. No flag of the real kubelet. */
@@ -43,6 +45,11 @@ export interface KubeletConfig {
   readonly kernelVersion: string;
   /** The configuration file as it was at the start. */
   readonly file: FileConfig;
+}
+
+interface ShutdownGroup {
+  readonly priority: number;
+  readonly shutdownGracePeriodSeconds: number;
 }
 
 interface FileConfig {
@@ -62,6 +69,9 @@ interface FileConfig {
   readonly registerWithTaints?: readonly Taint[];
   readonly evictionHard?: Readonly<Record<string, string>>;
   readonly mergeDefaultEvictionSettings?: boolean;
+  readonly shutdownGracePeriod?: string;
+  readonly shutdownGracePeriodCriticalPods?: string;
+  readonly shutdownGracePeriodByPodPriority?: readonly ShutdownGroup[];
   readonly systemReserved?: Readonly<Record<string, string>>;
   readonly kubeReserved?: Readonly<Record<string, string>>;
   readonly providerID?: string;
@@ -74,6 +84,18 @@ const defaultThresholds = { 'memory.available': '100Mi', 'nodefs.available': '10
 /** A file that sets one threshold turns the others off, unless it asks for the defaults. */
 function thresholdsOf({ evictionHard, mergeDefaultEvictionSettings }: FileConfig): Readonly<Record<string, string>> {
   return mergeDefaultEvictionSettings === true ? { ...defaultThresholds, ...evictionHard } : (evictionHard ?? defaultThresholds);
+}
+
+function shutdownGroupsOf(file: FileConfig): readonly ShutdownGroup[] {
+  if (file.shutdownGracePeriodByPodPriority?.length)
+    return [...file.shutdownGracePeriodByPodPriority].sort((a, b) => a.priority - b.priority);
+  const secondsOf = (duration = ''): number => Math.floor((parseDurationMs(duration) ?? 0) / 1000);
+  const [total, critical] = [secondsOf(file.shutdownGracePeriod), secondsOf(file.shutdownGracePeriodCriticalPods)];
+  if (total === 0 || critical > total) return [];
+  return [
+    { priority: 0, shutdownGracePeriodSeconds: total - critical },
+    { priority: 2_000_000_000, shutdownGracePeriodSeconds: critical },
+  ];
 }
 
 /** Throws a plain Error when --config names a file that is not there. */
@@ -130,7 +152,7 @@ export function readConfig(
     nodeLabels: labels,
     registerWithTaints: taints.length > 0 ? taints : (file.registerWithTaints ?? []),
     registerNode: file.registerNode ?? flags.bool('register-node', true),
-    clusterDNS: file.clusterDNS ?? (flags.list('cluster-dns').length > 0 ? flags.list('cluster-dns') : ['10.96.0.10']),
+    clusterDNS: file.clusterDNS ?? flags.list('cluster-dns'),
     clusterDomain: file.clusterDomain ?? flags.get('cluster-domain') ?? 'cluster.local',
     maxPods: file.maxPods ?? flags.number('max-pods', 110),
     port: file.port ?? 10250,
@@ -142,6 +164,7 @@ export function readConfig(
     evictionMemoryBytes: threshold('memory.available', host.os.memoryBytes),
     evictionNodeFsBytes: threshold('nodefs.available', rootDisk.sizeBytes),
     evictionImageFsBytes: threshold('imagefs.available', rootDisk.sizeBytes),
+    shutdownGroups: shutdownGroupsOf(file),
     reservedCpuMilli: sum('cpu', milliOf),
     reservedMemoryBytes: sum('memory', bytesOf),
     volumeRoundMs: flags.number('volume-round-ms', 300),

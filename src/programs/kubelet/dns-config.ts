@@ -3,6 +3,7 @@ import type { Pod } from '../../api/generated/core-v1.ts';
 import { shared } from '../../api/meta/memoize.ts';
 import type { PodSandboxConfig } from '../../wire/cri.ts';
 import type { KubeletConfig } from './config.ts';
+import type { Kubelet } from './kubelet.ts';
 
 const maxServers = 3;
 const maxSearches = 32;
@@ -13,11 +14,25 @@ export interface DnsDecision {
   readonly warnings: readonly { readonly reason: string; readonly message: string }[];
 }
 
+const wantsClusterDns = ({ dnsPolicy = 'ClusterFirst', hostNetwork }: Pod['spec']): boolean =>
+  dnsPolicy === 'ClusterFirstWithHostNet' || (dnsPolicy === 'ClusterFirst' && hostNetwork !== true);
+
+export function warnOfDns(kubelet: Kubelet, pod: Pod): void {
+  if (kubelet.config.clusterDNS.length === 0 && wantsClusterDns(pod.spec)) {
+    const { name, namespace, uid } = pod.metadata;
+    const message =
+      'kubelet does not have ClusterDNS IP configured and cannot create Pod using "ClusterFirst" policy. Falling back to "Default" policy.';
+    kubelet.recordNode('Warning', 'MissingClusterDNS', message);
+    kubelet.record(pod, 'Warning', 'MissingClusterDNS', `pod: "${name}_${namespace}(${uid})". ${message}`);
+  }
+  if (pod.spec.dnsConfig === undefined) return;
+  for (const { reason, message } of decideDns(kubelet.config, pod).warnings) kubelet.record(pod, 'Warning', reason, message);
+}
+
 export function decideDns({ clusterDomain: domain, clusterDNS }: KubeletConfig, { metadata, spec }: Pod): DnsDecision {
-  const policy = spec.dnsPolicy ?? 'ClusterFirst';
-  const isCluster = policy === 'ClusterFirstWithHostNet' || (policy === 'ClusterFirst' && spec.hostNetwork !== true);
+  const isCluster = wantsClusterDns(spec) && clusterDNS.length > 0;
   const own = spec.dnsConfig;
-  if (!isCluster && policy !== 'None' && own === undefined) return { dns: undefined, warnings: [] };
+  if (!isCluster && spec.dnsPolicy !== 'None' && own === undefined) return { dns: undefined, warnings: [] };
   const base = isCluster
     ? { servers: clusterDNS, searches: [`${metadata.namespace ?? 'default'}.svc.${domain}`, `svc.${domain}`, domain], options: ['ndots:5'] }
     : { servers: [], searches: [], options: [] };

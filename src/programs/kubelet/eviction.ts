@@ -32,6 +32,7 @@ interface PodUsage {
 const transitionMs = 300_000;
 /** After an eviction the next round waits at most so long for the pod to release what it held. */
 const cleanUpSeconds = 30;
+const killTimeoutSeconds = 10;
 /** Unused images are removed when less than this share of the disk is free. */
 const imageGcShare = 0.15;
 /** Upstream collects images, and so warns of a full disk, only this often. */
@@ -103,8 +104,12 @@ export class EvictionManager {
   }
 
   *#waitForCleanUp(evicted: readonly PodWorker[]): Task<true> {
-    for (let second = 0; second < cleanUpSeconds; second++) {
+    const late = 'Container runtime did not kill the pod within specified grace period.';
+    for (let second = 1; second <= cleanUpSeconds; second++) {
       yield* this.#kubelet.host.clock.sleep(1000);
+      if (second === killTimeoutSeconds)
+        for (const { pod } of evicted.filter((each) => !each.isTerminated))
+          this.#kubelet.record(pod, 'Warning', 'ExceededGracePeriod', late);
       if (evicted.every(({ isTerminated, volumes }) => isTerminated && !volumes.isMounted)) break;
     }
     return true;

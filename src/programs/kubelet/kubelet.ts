@@ -20,6 +20,7 @@ import { ObjectCache } from './object-cache.ts';
 import { PodWorker } from './pod-worker.ts';
 import { RuntimeClient } from './runtime-client.ts';
 import type { Counter } from '../../wire/metrics.ts';
+import { awaitShutdown } from './shutdown.ts';
 import { StatusManager } from './status-manager.ts';
 import { isMirrorPod, podKey } from './types.ts';
 import { EvictionManager } from './eviction.ts';
@@ -38,6 +39,7 @@ export class Kubelet {
   readonly bootId: string;
   /** Absent until the node has a DRA driver or a pod with claims (decision 300). */
   devices: DeviceClaims | undefined;
+  isShuttingDown = false;
   readonly #recorder: EventRecorder | undefined;
   #nodes: RunningInformer<Node> | undefined;
   #services: RunningInformer<Service> | undefined;
@@ -67,7 +69,9 @@ export class Kubelet {
     this.host.os.provideFiles(new KubeletFiles(this));
     this.runtime.onChange((uid, event) => this.#onRuntimeChange(uid, event));
     tasks.spawn('pleg', this.runtime.run());
-    new NodeHeartbeat(this).start();
+    const heartbeat = new NodeHeartbeat(this);
+    heartbeat.start();
+    if (this.config.shutdownGroups.length > 0) tasks.spawn('shutdown', awaitShutdown(this, heartbeat));
     tasks.spawn('status manager', this.statuses.run());
     if (this.client === undefined) return;
     if (this.host.disk.read(deviceCheckpoint) !== undefined) this.devices ??= new DeviceClaims(this);

@@ -6,7 +6,7 @@ import { refs, strategicPatch } from '../../client/resources.ts';
 import type { PrivilegedHost } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
 import { formatMicroTime } from '../../api/meta/time.ts';
-import { isAlreadyExists, isConflict, isNotFound, isRequestError } from '../../client/api-error.ts';
+import { ignoring, isAlreadyExists, isConflict, isNotFound, isRequestError } from '../../client/api-error.ts';
 import type { KubeletEvent } from './events.ts';
 import type { Kubelet } from './kubelet.ts';
 import { computeNodeStatus, hasNodeChanged, initialNode, type NodeFacts } from './node-status.ts';
@@ -68,6 +68,7 @@ export class NodeHeartbeat {
       },
       images: images.known,
       pressures: this.#kubelet.eviction.pressures,
+      isShuttingDown: this.#kubelet.isShuttingDown,
       volumesInUse: [...new Set([...this.#kubelet.workers.values()].flatMap(({ volumes }) => volumes.inUse))].sort(),
       nowMs: this.#host.clock.wallMs(),
       machineId: this.#kubelet.machineId,
@@ -100,6 +101,10 @@ export class NodeHeartbeat {
       quickUntilMs = 0;
       yield* this.#host.clock.sleep(config.nodeStatusUpdateMs);
     }
+  }
+
+  *reportNow(): Task<void> {
+    yield* ignoring(isRequestError, this.#syncStatus());
   }
 
   *#register(): Task<void> {

@@ -23,6 +23,7 @@ export interface NodeFacts {
   readonly images: readonly ImageRecord[];
   readonly volumesInUse: readonly string[];
   readonly pressures: readonly Pressure[];
+  readonly isShuttingDown: boolean;
   readonly nowMs: number;
   readonly machineId: string;
   readonly bootId: string;
@@ -107,6 +108,7 @@ function computeConditions(facts: NodeFacts, old: NodeStatus | undefined): reado
     problems.push(
       `container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:${facts.runtime.networkMessage}`,
     );
+  if (facts.isShuttingDown) problems.push('node is shutting down');
   const wanted: Omit<Required<NodeCondition>, 'lastHeartbeatTime' | 'lastTransitionTime'>[] = [
     facts.pressures.includes('MemoryPressure')
       ? {

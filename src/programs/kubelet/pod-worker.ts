@@ -4,7 +4,7 @@ import type { Latch, Mailbox, PrivilegedHost } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { ContainerEvent, ContainerStatus } from '../../wire/cri.ts';
 import { decideAdmission, type Refusal } from './admission.ts';
-import { decideDns } from './dns-config.ts';
+import { warnOfDns } from './dns-config.ts';
 import type { KubeletEvent } from './events.ts';
 import type { Kubelet } from './kubelet.ts';
 import { PodContainers, type PodOwner } from './pod-containers.ts';
@@ -16,6 +16,7 @@ import { decideVictims } from './preemption.ts';
 import { PodProbes } from './probes.ts';
 import { PodResources } from './resize.ts';
 import { RuntimeFailure } from './runtime-client.ts';
+import { shutdownRefusal } from './shutdown.ts';
 import { sameJson } from '../../api/meta/equality.ts';
 import { containerNamed, isStaticPod, podKey } from './types.ts';
 import { PodVolumes, podFolder } from './volumes.ts';
@@ -115,9 +116,13 @@ export class PodWorker implements PodOwner, ReportedPod {
   /** Ends the pod as Failed, with the shortest grace period. `isDisruption`: the node is at fault, not the pod's own limit. */
   evict(message: string, isDisruption: boolean): void {
     this.#kubelet.record(this.pod, 'Warning', 'Evicted', message);
-    this.report.fail({ reason: 'Evicted', message }, isDisruption);
-    this.termination.shorten(1);
-    if (this.#phase === 'terminating') this.#host.tasks.spawn('sooner', this.termination.shortenStops(1));
+    this.fail({ reason: 'Evicted', message }, 1, isDisruption);
+  }
+
+  fail(failure: Refusal, graceSeconds: number, isDisruption: boolean): void {
+    this.report.fail(failure, isDisruption);
+    this.termination.shorten(graceSeconds);
+    if (this.#phase === 'terminating') this.#host.tasks.spawn('sooner', this.termination.shortenStops(graceSeconds));
     this.#end();
   }
 
@@ -204,7 +209,7 @@ export class PodWorker implements PodOwner, ReportedPod {
     }
     if (runtime.containers.length > 0) this.#rememberProbes(runtime);
     else {
-      const refusal = kubelet.eviction.admit(this.pod) ?? (yield* this.#admit());
+      const refusal = kubelet.isShuttingDown ? shutdownRefusal : (kubelet.eviction.admit(this.pod) ?? (yield* this.#admit()));
       if (refusal !== undefined && !this.#ending.isSet) this.#reject(refusal);
     }
   }
@@ -320,8 +325,7 @@ export class PodWorker implements PodOwner, ReportedPod {
       const message = `Unable to retrieve some image pull secrets (${missing.join(', ')}); attempting to pull the image may not succeed.`;
       kubelet.record(pod, 'Warning', 'FailedToRetrieveImagePullSecret', message);
     }
-    if (pod.spec.dnsConfig === undefined) return;
-    for (const { reason, message } of decideDns(kubelet.config, pod).warnings) kubelet.record(pod, 'Warning', reason, message);
+    warnOfDns(kubelet, pod);
   }
 
   /** The volume manager works in rounds: a new pod's volumes are mounted within about 0.3 s. */

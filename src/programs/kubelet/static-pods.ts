@@ -1,4 +1,4 @@
-// Pods from files: every YAML in the manifests folder is a pod of this node, API server or not.
+// Pods from files: every file in the manifests folder is a pod of this node, API server or not.
 import type { Container, Pod, Probe } from '../../api/generated/core-v1.ts';
 import { definedFields } from '../../api/meta/defined-fields.ts';
 import { tryParseYaml } from '../../api/yaml/parse-yaml.ts';
@@ -6,7 +6,7 @@ import type { Task } from '../../kernel/task.ts';
 import { digest } from '../../wire/tls-handshake.ts';
 import { formatTime } from '../../api/meta/time.ts';
 import type { Kubelet } from './kubelet.ts';
-import { hashAnnotation, seenAnnotation, sourceAnnotation } from './types.ts';
+import { hashAnnotation, podKey, seenAnnotation, sourceAnnotation } from './types.ts';
 
 /** Watches the folder for ever. */
 export function* watchStaticPods(kubelet: Kubelet): Task<void> {
@@ -16,13 +16,15 @@ export function* watchStaticPods(kubelet: Kubelet): Task<void> {
   const pods = new Map<string, Pod>();
   const seen = formatTime(host.clock.wallMs());
   for (;;) {
-    const found = new Map<string, Pod>();
+    // Every file counts, also a backup such as `etcd.yaml.bak`. Of two files with one pod, the later in the alphabet wins.
+    const byName = new Map<string, Pod>();
     for (const path of host.disk.list(folder)) {
-      if (!/\.(yaml|yml|json)$/.test(path)) continue;
+      if (/^\/\.|.\//.test(path.slice(folder.replace(/\/$/, '').length))) continue;
       const text = host.disk.readText(path);
       const pod = text === undefined ? undefined : readStaticPod(text, path, config.nodeName, seen);
-      if (pod !== undefined) found.set(pod.metadata.uid ?? '', pod);
+      if (pod !== undefined) byName.set(podKey(pod), pod);
     }
+    const found = new Map([...byName.values()].map((pod) => [pod.metadata.uid ?? '', pod]));
     for (const [uid, pod] of pods) {
       if (found.has(uid)) continue;
       pods.delete(uid);

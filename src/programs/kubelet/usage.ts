@@ -5,16 +5,19 @@ import type { Kubelet } from './kubelet.ts';
 import { RuntimeFailure } from './runtime-client.ts';
 
 const periodMs = 10_000;
+/** Upstream lists the containers once a minute to collect dead ones, and warns if it cannot. Here the sample serves as that listing. */
+const roundsPerCollection = 6;
 /** Memory of the kernel, runtime and kubelet, which run outside containers. */
 export const systemMemoryBytes = 300 << 20;
 
 /** Runs forever. Traces only changes that are large enough to draw. */
-export function* watchUsage({ host, config, runtime, eviction }: Kubelet): Task<void> {
+export function* watchUsage(kubelet: Kubelet): Task<void> {
+  const { host, config, runtime, eviction } = kubelet;
   let before = new Map<string, number>();
   let lastTraced = '';
   let sampledMs = host.clock.nowMs();
   let hasEvicted = false;
-  for (;;) {
+  for (let round = 1; ; round++) {
     if (!hasEvicted) yield* host.clock.sleep(periodMs);
     hasEvicted = false;
     let stats;
@@ -22,6 +25,7 @@ export function* watchUsage({ host, config, runtime, eviction }: Kubelet): Task<
       ({ stats } = yield* runtime.call('RuntimeService/ListContainerStats', {}));
     } catch (error) {
       if (!(error instanceof RuntimeFailure)) throw error;
+      if (round % roundsPerCollection === 0) kubelet.recordNode('Warning', 'ContainerGCFailed', error.message);
       continue;
     }
     const elapsedMs = host.clock.nowMs() - sampledMs;

@@ -73,7 +73,10 @@ export function createNode(more: { manifests?: Record<string, string>; conflist?
     name: 'w1',
     address: '192.168.1.101',
     files,
-    units: [{ program: 'containerd' }, { program: 'kubelet', args: ['--kubeconfig=/etc/kubernetes/kubelet.conf'] }],
+    units: [
+      { program: 'containerd' },
+      { program: 'kubelet', args: ['--kubeconfig=/etc/kubernetes/kubelet.conf', '--cluster-dns=10.96.0.10'] },
+    ],
   });
   world.run(10);
   node.powerOn();
