@@ -27,9 +27,15 @@ export interface CdiSpec {
   readonly devices: readonly { readonly name: string; readonly containerEdits: { readonly env: readonly string[] } }[];
 }
 
+/** A CSI driver registers in the same way. It adds the answer of its NodeGetInfo. */
+export interface CsiNodeInfo {
+  readonly nodeId: string;
+  readonly topology: Readonly<Record<string, string>>;
+}
+
 /** The methods of a driver. They are idempotent and throw DeviceError. Unlike upstream's, a call carries one claim. */
 export interface DraPlugin {
-  GetInfo(request: undefined): Task<{ readonly name: string; readonly endpoint: string }>;
+  GetInfo(request: undefined): Task<{ readonly name: string; readonly endpoint: string; readonly csi?: CsiNodeInfo }>;
   NodePrepareResources(claim: ClaimReference): Task<readonly PreparedDevice[]>;
   NodeUnprepareResources(claim: ClaimReference): Task<void>;
 }
@@ -61,17 +67,18 @@ export function* callPlugin<M extends keyof DraPlugin>(
 }
 
 /** Listens at `socket` and creates its file. */
-export function* servePlugin(host: Host, socket: string, plugin: DraPlugin): Task<void> {
+export function* servePlugin(host: Host, socket: string, plugin: Partial<DraPlugin>): Task<void> {
   const listener = host.network.listen(`unix:${socket}`, { family: 'runtime' });
   host.disk.write(socket, '');
   for (let peer = yield* listener.accept(); peer !== undefined; peer = yield* listener.accept())
     host.tasks.spawn('call', answer(peer, plugin));
 }
 
-function* answer(peer: Connection, plugin: DraPlugin): Task<void> {
+function* answer(peer: Connection, plugin: Partial<DraPlugin>): Task<void> {
   const call = (yield* peer.receive()) as { readonly method: keyof DraPlugin; readonly request: never } | undefined;
   try {
-    if (call !== undefined && Object.hasOwn(plugin, call.method)) peer.send({ result: yield* plugin[call.method](call.request) });
+    const task = call !== undefined && Object.hasOwn(plugin, call.method) ? plugin[call.method]?.(call.request) : undefined;
+    if (task !== undefined) peer.send({ result: yield* task });
   } catch (error) {
     if (!(error instanceof DeviceError)) throw error;
     peer.send({ error: error.message });

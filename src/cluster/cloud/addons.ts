@@ -1,11 +1,12 @@
 // The system pods and storage classes of a new EKS, AKS or GKE cluster. Names and container counts follow public listings of v1.35 and
-// v1.36. The pod network, DNS, kube-proxy, metrics-server, the disk controller and GKE's default backend work. Every other container is a
+// v1.36. The pod network, DNS, kube-proxy, metrics-server, the disk driver and GKE's default backend work. Every other container is a
 // stand-in and says so in its log.
 import type { Deployment } from '../../api/generated/apps-v1.ts';
 import { ebsAddon } from '../../programs/cloud/cloud-api.ts';
 import type { Provider } from '../../programs/cloud/providers.ts';
 import { item, type AddonObject, type AddonOptions } from '../../programs/kubeadm/addon-object.ts';
 import { coredns, kubeProxy } from '../../programs/kubeadm/addons.ts';
+import { pluginRegistry } from '../../wire/dra.ts';
 import { accountFor, componentRoles } from './roles.ts';
 
 const system = 'kube-system';
@@ -44,7 +45,7 @@ const ebsObjects = (make: Addons): readonly AddonObject[] => [
     main: { command: ['csi-controller', `--driver=${make.provider.diskDriver}`] },
     pod: { serviceAccountName: 'ebs-csi-controller-sa', terminationGracePeriodSeconds: 2 },
   }),
-  make.workload('DaemonSet', 'ebs-csi-node', 'ebs-plugin node-driver-registrar liveness-probe'),
+  make.diskNode('ebs-csi-node', 'ebs-plugin node-driver-registrar liveness-probe', '{id}', 'topology.ebs.csi.aws.com/zone'),
 ];
 
 const aksObjects = (make: Addons): readonly AddonObject[] => [
@@ -54,7 +55,7 @@ const aksObjects = (make: Addons): readonly AddonObject[] => [
   ...make.metricsServer('metrics-server', 'metrics-server metrics-server-vpa', 2),
   make.workload('DaemonSet', 'azure-ip-masq-agent', 'azure-ip-masq-agent'),
   make.workload('DaemonSet', 'cloud-node-manager', 'cloud-node-manager'),
-  make.workload('DaemonSet', 'csi-azuredisk-node', 'azuredisk node-driver-registrar liveness-probe'),
+  make.diskNode('csi-azuredisk-node', 'azuredisk node-driver-registrar liveness-probe', '$(NODE)', 'topology.disk.csi.azure.com/zone'),
   make.workload('DaemonSet', 'csi-azurefile-node', 'azurefile azfilesrefresh node-driver-registrar liveness-probe'),
   ...make.deployment('coredns-autoscaler', 'autoscaler'),
   ...make.deployment('konnectivity-agent', 'konnectivity-agent', { replicas: 2 }),
@@ -71,7 +72,12 @@ const gkeObjects = (make: Addons): readonly AddonObject[] => [
   make.workload('DaemonSet', 'fluentbit-gke', 'fluentbit fluentbit-gke fluentbit-metrics-collector'),
   make.workload('DaemonSet', 'gke-metrics-agent', 'gke-metrics-agent core-metrics-exporter prometheus-metrics-collector'),
   make.workload('DaemonSet', 'node-local-dns', 'node-cache metrics-collector'),
-  make.workload('DaemonSet', 'pdcsi-node', 'gce-pd-driver csi-driver-registrar metrics-collector'),
+  make.diskNode(
+    'pdcsi-node',
+    'gce-pd-driver csi-driver-registrar metrics-collector',
+    'projects/demo/zones/{zone}/instances/{id}',
+    'topology.gke.io/zone',
+  ),
   ...make.deployment('event-exporter-gke', 'event-exporter prometheus-to-sd-exporter'),
   ...make.deployment('konnectivity-agent', 'konnectivity-agent metrics-collector', { replicas: 3 }),
   ...make.deployment('konnectivity-agent-autoscaler', 'autoscaler'),
@@ -151,6 +157,18 @@ class Addons {
     };
     const pod = { hostNetwork: true, serviceAccountName: name, volumes: [{ name: 'cni-net-dir', hostPath: { path } }] };
     return [...accountFor(name, 'cloud-network'), this.workload('DaemonSet', name, containers, { main, pod })];
+  }
+
+  /** The disk driver's pod on each node. In `nodeId`, the registrar replaces `{id}` and `{zone}` with those of the instance. */
+  diskNode(name: string, containers: string, nodeId: string, topologyKey: string): AddonObject {
+    const main = {
+      command: ['csi-node-driver-registrar', `--driver=${this.provider.diskDriver}`],
+      args: ['--node=$(NODE)', `--node-id=${nodeId}`, `--topology-keys=${topologyKey}`],
+      env: [{ name: 'NODE', valueFrom: { fieldRef: { fieldPath: 'spec.nodeName' } } }],
+      volumeMounts: [{ name: 'registration-dir', mountPath: pluginRegistry }],
+    };
+    const pod = { volumes: [{ name: 'registration-dir', hostPath: { path: pluginRegistry } }] };
+    return this.workload('DaemonSet', name, containers, { main, pod });
   }
 
   /** kubeadm's CoreDNS under the provider's names. */

@@ -63,8 +63,11 @@ describe('EKS', () => {
     apply(database('storageClassName: gp2,'));
     pass(20);
     expect(sh('kubectl describe pvc data')).toMatch(/Pending[^]*external provisioner 'ebs.csi.aws.com'/);
+    expect(sh('kubectl get csinodes --no-headers')).toMatch(/^(ip-\S+ +0 .*\n){3}$/);
     sh('aws eks create-addon --addon-name aws-ebs-csi-driver');
     until('kubectl get pods -l app=db', /Running/);
+    expect(sh('kubectl get csinodes -o jsonpath={..nodeID}')).toMatch(/^(i-0\w{16} ?){3}$/);
+    expect(sh('kubectl get nodes -l topology.ebs.csi.aws.com/zone=us-east-1b -o name')).toMatch(/^node\S+\n$/);
     expect(sh('aws ec2 describe-volumes')).toContain('pvc-');
     sh('kubectl delete deploy/db pvc/data');
     until('kubectl get pv,volumeattachments', /No resources/);
@@ -126,7 +129,10 @@ describe('AKS', () => {
     const { sh, ask, until } = on('aks');
     expect(ask('kubectl exec deploy/db -- fallocate -l 2G /data/big')).toContain('No space left on device');
     expect(sh('kubectl exec deploy/db -- df -h /data')).toMatch(/\/dev\/sdb +1.0G .* 100% \/data/);
-    sh(`kubectl patch pvc data -p '{"spec":{"resources":{"requests":{"storage":"3Gi"}}}}'`);
+    const request = (storage: string) => sh(`kubectl patch pvc data -p '{"spec":{"resources":{"requests":{"storage":"${storage}"}}}}'`);
+    request('8Ei');
+    expect(sh('sleep 30; kubectl describe pvc data')).toMatch(/ControllerResizeError[^]*VolumeResizeFailed +\d+s +ext.*32767/);
+    request('3Gi');
     until('kubectl describe pvc data', /Capacity: +1Gi[^]*FileSystemResizePending/, 15);
     expect(sh('kubectl get pv; az disk list')).toMatch(/ 3Gi [^]* 3 /);
     const done = until('kubectl describe pvc data', /ExternalExpanding[^]*Resizing[^]*ResizeRequired[^]*ResizeSuccessful/);
@@ -155,6 +161,7 @@ describe('AKS', () => {
     until('kubectl get events', /because it does not exist in the cloud provider/);
     expect(until('kubectl get nodes', /vmss000003 +Ready/, 150)).not.toContain(node(0));
     expect(sh(`ssh ${node(3)} hostname`)).toContain(node(3));
+    until('kubectl get csinodes --no-headers', /^(\S+vmss00000[123] +1 .*\n){3}$/);
   });
 });
 

@@ -8,6 +8,7 @@ import { cloudNetwork } from '../../programs/cloud/cloud-network.ts';
 import { providers } from '../../programs/cloud/providers.ts';
 import { clusterAutoscaler } from '../../programs/cluster-autoscaler/main.ts';
 import { csiController } from '../../programs/csi-controller/main.ts';
+import { csiRegistrar } from '../../programs/csi-controller/registrar.ts';
 import { defaultBackend } from '../../programs/glbc/default-backend.ts';
 import { glbc } from '../../programs/glbc/main.ts';
 import { addonManager } from './addon-manager.ts';
@@ -19,6 +20,7 @@ export const cloudPrograms: readonly Program[] = [
   cloudNetwork,
   clusterAutoscaler,
   csiController,
+  csiRegistrar,
   defaultBackend,
   glbc,
   ...cloudClis,

@@ -237,6 +237,7 @@ class Account {
   }
 
   private saveDisk(disk: CloudDisk): void {
+    if (disk.sizeGiB > this.provider.maxDiskGiB) throw new CloudError(this.provider.describeTooLarge(disk.sizeGiB));
     this.save({ disks: [...without(this.state.disks, disk.name), disk] });
   }
 

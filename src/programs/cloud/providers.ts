@@ -26,6 +26,8 @@ export interface Provider {
   readonly containerd: string;
   readonly cniPlugin: string;
   readonly diskDriver: string;
+  readonly maxDiskGiB: number;
+  describeTooLarge(sizeGiB: number): string;
   /** Labels that the kubelet registers with. */
   readonly nodeLabels: Readonly<Record<string, string>>;
   /** From the request for an instance until it has power. */
@@ -58,6 +60,8 @@ export const providers: Readonly<Record<ProviderId, Provider>> = {
     containerd: '2.2.1+unknown',
     cniPlugin: 'aws-cni',
     diskDriver: 'ebs.csi.aws.com',
+    maxDiskGiB: 65_536,
+    describeTooLarge: (size) => `InvalidParameterValue: Volume of ${size}GiB is too large for volume type gp3; maximum is 65536GiB`,
     nodeLabels: { 'eks.amazonaws.com/nodegroup': 'ng-1', 'eks.amazonaws.com/capacityType': 'ON_DEMAND' },
     launchMs: 160_000,
     identify(serial, address, zone) {
@@ -85,6 +89,10 @@ export const providers: Readonly<Record<ProviderId, Provider>> = {
     containerd: '2.3.3-2',
     cniPlugin: 'azure-vnet',
     diskDriver: 'disk.csi.azure.com',
+    maxDiskGiB: 32_767,
+    describeTooLarge: (size) =>
+      `InvalidParameter: The value '${size}' of parameter 'disk.diskSizeGB' is out of range. ` +
+      "The value must be between '1' and '32767', inclusive.",
     nodeLabels: {
       'kubernetes.azure.com/agentpool': 'nodepool1',
       'kubernetes.azure.com/mode': 'system',
@@ -119,6 +127,9 @@ export const providers: Readonly<Record<ProviderId, Provider>> = {
     containerd: '2.2.7',
     cniPlugin: 'ptp',
     diskDriver: 'pd.csi.storage.gke.io',
+    maxDiskGiB: 65_536,
+    describeTooLarge: (size) =>
+      `googleapi: Error 400: Invalid value for field 'resource.sizeGb': '${size}'. Disk size cannot be larger than 65536 GB., invalid`,
     nodeLabels: { 'cloud.google.com/gke-nodepool': 'default-pool' },
     launchMs: 40_000,
     identify(serial, _address, zone) {

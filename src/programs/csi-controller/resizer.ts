@@ -7,6 +7,7 @@ import { createEventRecorder } from '../../client/event-recorder.ts';
 import type { RunningInformer } from '../../client/informer.ts';
 import { mergePatch, refs } from '../../client/resources.ts';
 import type { Task } from '../../kernel/task.ts';
+import { CloudError } from '../../wire/cloud.ts';
 
 const gibibyte = 1 << 30;
 const waitingForNode = 'Waiting for user to (re-)start a pod to finish file system resize of volume on node.';
@@ -32,6 +33,9 @@ export function startResizer(
     const storage = `${requestedGiB(claim)}Gi`;
     const isNodesTurn = status.allocatedResourceStatuses?.['storage'] === 'NodeResizePending';
     if (wholeValue(storage) <= wholeValue((isNodesTurn ? status.allocatedResources : status.capacity)?.['storage'])) return;
+    // The cloud has refused this size. The user recovers by asking for less.
+    const isRefused = status.allocatedResourceStatuses?.['storage'] === 'ControllerResizeInfeasible';
+    if (isRefused && wholeValue(status.allocatedResources?.['storage']) === wholeValue(storage)) return;
     const report = (state: string, ...conditions: object[]): Task<unknown> => {
       const since = { status: 'True', lastTransitionTime: formatTime(host.clock.wallMs()) };
       const next = {
@@ -47,7 +51,15 @@ export function startResizer(
       return;
     }
     record(claim, 'Normal', 'Resizing', `External resizer is resizing volume ${volume.metadata.name}`);
-    yield* cloud.call('ResizeDisk', { name: volume.spec.csi.volumeHandle, sizeGiB: requestedGiB(claim) });
+    try {
+      yield* cloud.call('ResizeDisk', { name: volume.spec.csi.volumeHandle, sizeGiB: requestedGiB(claim) });
+    } catch (error) {
+      if (!(error instanceof CloudError)) throw error;
+      const refusal = `rpc error: code = InvalidArgument desc = ${error.message}`;
+      const condition = { type: 'ControllerResizeError', message: `failed to expand pvc with ${refusal}` };
+      yield* report('ControllerResizeInfeasible', { type: 'Resizing' }, condition);
+      throw new CloudError(refusal);
+    }
     yield* client.patch(refs.volumes, '', volume.metadata.name, mergePatch, { spec: { capacity: { storage } } });
     yield* report('NodeResizePending', { type: 'Resizing' }, { type: 'FileSystemResizePending', message: waitingForNode });
     record(claim, 'Normal', 'FileSystemResizeRequired', 'Require file system resize of volume on node');

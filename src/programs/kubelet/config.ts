@@ -39,6 +39,7 @@ export interface KubeletConfig {
   readonly reservedMemoryBytes: number;
   /** How long a round of the volume manager takes; 0 on nodes with a fake runtime. No flag of the real kubelet. */
   readonly volumeRoundMs: number;
+  readonly hasCloudProvider: boolean;
   readonly providerId: string | undefined;
   readonly version: string;
   readonly osImage: string;
@@ -133,8 +134,8 @@ export function readConfig(
     const [key = '', value] = pair.split('=');
     return { key, effect: effect as Taint['effect'], ...(value === undefined || value === '' ? {} : { value }) };
   });
-  if (flags.get('cloud-provider') === 'external')
-    taints.push({ key: 'node.cloudprovider.kubernetes.io/uninitialized', value: 'true', effect: 'NoSchedule' });
+  const hasCloudProvider = flags.get('cloud-provider') === 'external';
+  if (hasCloudProvider) taints.push({ key: 'node.cloudprovider.kubernetes.io/uninitialized', value: 'true', effect: 'NoSchedule' });
   const labels: Record<string, string> = {};
   for (const label of flags.list('node-labels')) {
     const [key = '', value = ''] = label.split('=');
@@ -168,6 +169,7 @@ export function readConfig(
     reservedCpuMilli: sum('cpu', milliOf),
     reservedMemoryBytes: sum('memory', bytesOf),
     volumeRoundMs: flags.number('volume-round-ms', 300),
+    hasCloudProvider,
     providerId: file.providerID ?? flags.get('provider-id'),
     version: imageVersion(host, packageVersion(host.disk, 'kubelet')),
     osImage: /^PRETTY_NAME="(.*)"/m.exec(host.disk.readText('/etc/os-release') ?? '')?.[1] ?? 'Debian GNU/Linux 13 (trixie)',

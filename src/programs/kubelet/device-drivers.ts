@@ -2,6 +2,7 @@
 import { ignoring, isRequestError } from '../../client/api-error.ts';
 import type { Task } from '../../kernel/task.ts';
 import { callPlugin, DeviceError, pluginRegistry } from '../../wire/dra.ts';
+import { CsiNode } from './csi-node.ts';
 import type { Kubelet } from './kubelet.ts';
 
 /** Long enough for a driver's pod to be replaced. */
@@ -41,8 +42,9 @@ export class DeviceDrivers {
 
   *#register(socket: string): Task<void> {
     const { host } = this.#kubelet;
-    const { name, endpoint } = yield* callPlugin(host, socket, 'GetInfo', undefined);
+    const { name, endpoint, csi } = yield* callPlugin(host, socket, 'GetInfo', undefined);
     const connection = yield* host.network.dial(`unix:${endpoint}`, { family: 'runtime' });
+    if (csi !== undefined) return yield* (this.#kubelet.csiNode ??= new CsiNode(this.#kubelet)).register(name, csi, connection);
     const driver = { endpoint, isConnected: true };
     this.#drivers.set(name, driver);
     for (const worker of this.#kubelet.workers.values()) if (worker.pod.spec.resourceClaims !== undefined) worker.wake();

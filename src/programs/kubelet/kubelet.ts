@@ -11,6 +11,7 @@ import { createEventRecorder, type EventRecorder } from '../../client/event-reco
 import { type RunningInformer, startInformer } from '../../client/informer.ts';
 import { KubeletFiles } from './computed-files.ts';
 import type { KubeletConfig } from './config.ts';
+import { CsiNode } from './csi-node.ts';
 import type { KubeletEvent } from './events.ts';
 import { Images } from './images.ts';
 import { MirrorPods } from './mirror-pods.ts';
@@ -39,6 +40,8 @@ export class Kubelet {
   readonly bootId: string;
   /** Absent until the node has a DRA driver or a pod with claims (decision 300). */
   devices: DeviceClaims | undefined;
+  /** Upstream creates one on every node. Here only a cloud's nodes have it. */
+  csiNode: CsiNode | undefined;
   isShuttingDown = false;
   readonly #recorder: EventRecorder | undefined;
   #nodes: RunningInformer<Node> | undefined;
@@ -75,6 +78,7 @@ export class Kubelet {
     tasks.spawn('status manager', this.statuses.run());
     if (this.client === undefined) return;
     if (this.host.disk.read(deviceCheckpoint) !== undefined) this.devices ??= new DeviceClaims(this);
+    if (this.config.hasCloudProvider) this.csiNode = new CsiNode(this);
     const { nodeName } = this.config;
     this.#nodes = startInformer<Node>(this.host, this.client, refs.nodes, { fieldSelector: `metadata.name=${nodeName}` });
     this.#nodes.onChange(({ object }) => this.#onNode(object));
