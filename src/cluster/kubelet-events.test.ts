@@ -137,6 +137,7 @@ it('the keys of a volume are links into ..data, which leads to a new folder afte
   sh('kubectl wait --for=condition=Ready pod/linked');
   const version = inPod('sleep 2; readlink /v/..data').trim();
   expect(version).toMatch(/^\.\.2026(_\d\d){5}\.\d+$/);
+  for (let look = 0; look < 8; look++) expect(inPod('readlink /v/..data').trim()).toBe(version);
   expect(sh('kubectl exec linked -- ls -lA /v').replace(/^(.).* \d\d:\d\d/gm, '$1')).toBe(
     `d ${version}\nl ..data -> ${version}\nl a -> ..data/a\nl d -> ..data/d\n`,
   );

@@ -60,7 +60,8 @@ export class KubeletFiles implements ComputedFiles {
   /** Like `..2026_01_01_00_00_42.1234567890`: the time of the last change, and a number that differs for each content. */
   #versionOf(volume: string): string {
     const { clock, disk } = this.#kubelet.host;
-    const time = formatTime(Math.round(clock.wallMs() - disk.ageMs(volume)));
+    // The wall clock drops parts of a millisecond. The margin keeps the result from falling into the second before.
+    const time = formatTime(clock.wallMs() - disk.ageMs(volume) + 2);
     const number = disk.list(volume).reduce((hash, path) => hashText(`${hash} ${path} ${disk.readText(path)}`), 0);
     return `..${time.slice(0, -1).replace(/\D/g, '_')}.${number}`;
   }
