@@ -1,5 +1,5 @@
 // Rewrites src/api/vendor/*.ts from the Go types and .proto files of Kubernetes. Run it by hand for a new version: see the README there.
-import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
 const [root, version] = process.argv.slice(2);
@@ -44,8 +44,6 @@ const messages = new Map();
 
 /** `core.v1.Protocol TCP` -> the constant's comment, without its name */
 const meanings = new Map();
-/** `core.v1.Pod` -> field -> description */
-const documentation = new Map();
 
 const constantsByName = new Map();
 /** `Name Type = "value"`, `Name = Type("value")` or `Name = Type(v1.Other)` */
@@ -80,23 +78,27 @@ function readProto(home, source) {
   }
 }
 
-function readDocumentation(home, source) {
-  for (const [, name, body] of source.matchAll(/^var map_(\w+) = map\[string\]string\{\n([^]*?),\n\}/gm))
-    documentation.set(`${home}.${name}`, JSON.parse(`{${body}}`));
+/** A Go comment as OpenAPI shows it: paragraphs and indented lines stay, markers and everything after `---` go. */
+function describe(comments) {
+  const [lines] = comments.replace(/^\t?\/\/ ?| +$/gm, '').split(/^---$/m);
+  let text = '';
+  for (const line of lines.split('\n').slice(0, -1)) {
+    if (/^ *(\+|TODO)/.test(line)) continue;
+    if (line === '') text = `${text.replace(/\n\n$/, ' ').slice(0, -1)}\n\n`;
+    else text = /^\s/.test(line) ? `${text.slice(0, -1)}\n${line}\n` : `${text}${line} `;
+  }
+  return text;
 }
 
 for (const home of new Set([...definitions.keys()].map(packageOf))) {
   const folder = path.join(root, otherFolders[home] ?? `api/${home.replace('.', '/')}`);
   for (const file of readdirSync(folder).filter((each) => /^(types|types_jsonschema|watch)\.go$/.test(each)))
     readGo(home, readFileSync(path.join(folder, file), 'utf8'));
-  const documented = path.join(folder, 'types_swagger_doc_generated.go');
-  if (existsSync(documented)) readDocumentation(home, readFileSync(documented, 'utf8'));
   readProto(home, readFileSync(path.join(folder, 'generated.proto'), 'utf8'));
 }
 
 /** The fields that JSON shows: those of embedded structs stand beside the others. */
-const jsonFields = (name) =>
-  types.get(name).fields.flatMap((field) => (field.json === '' ? jsonFields(field.type) : [{ ...field, owner: name }]));
+const jsonFields = (name) => types.get(name).fields.flatMap((field) => (field.json === '' ? jsonFields(field.type) : [field]));
 
 function factsOf({ comments, goType, type, tags, options }, { isRequired, code }) {
   const [listType] = markers(comments, 'listType');
@@ -120,6 +122,38 @@ const structTypes = {};
 const protobufFields = {};
 const fieldDescriptions = {};
 
+/** The client's comments lose line breaks and double backslashes. */
+const isSpoiledByClient = (text) => /[\n\\]/.test(text);
+/** Only the comment directly above a type describes it. */
+const describeType = (comments) => describe(comments.split('\n\n').at(-1)).trim();
+
+/** Types that the client has no model of, by their file. */
+const unmodelled = {
+  'apimachinery/pkg/api/resource/quantity.go': ['Quantity'],
+  'apimachinery/pkg/apis/meta/v1/time.go': ['Time'],
+  'apimachinery/pkg/apis/meta/v1/micro_time.go': ['MicroTime'],
+  'apimachinery/pkg/apis/meta/v1/fieldsv1_byte.go': ['FieldsV1'],
+  'apimachinery/pkg/runtime/types.go': ['RawExtension'],
+  'apimachinery/pkg/util/intstr/intstr.go': ['IntOrString'],
+  'apimachinery/pkg/version/types.go': ['Info'],
+  [`${otherFolders['apiextensions.v1']}/types.go`]: ['CustomResourceSubresourceStatus'],
+  [`${otherFolders['apiextensions.v1']}/types_jsonschema.go`]: [
+    'JSON',
+    'JSONSchemaPropsOrArray',
+    'JSONSchemaPropsOrBool',
+    'JSONSchemaPropsOrStringArray',
+  ],
+};
+for (const [file, names] of Object.entries(unmodelled)) {
+  readGo('other', readFileSync(path.join(root, file), 'utf8'));
+  for (const name of names) {
+    const { comments, fields } = types.get(`other.${name}`);
+    const fullName = `io.k8s.${path.dirname(file).replaceAll('/', '.')}.${name}`;
+    fieldDescriptions[`${fullName}.`] = describeType(comments);
+    if (name === 'Info') for (const field of fields) fieldDescriptions[`${fullName}.${field.json}`] = describe(field.comments).trim();
+  }
+}
+
 function addMessage(name) {
   const fields = (protobufFields[name] = {});
   const numbers = messages.get(name);
@@ -136,13 +170,20 @@ function addMessage(name) {
 for (const [name, fields] of definitions) {
   if (!types.has(name)) throw new Error(`${name} is not in ${root}: is it the version of @kubernetes/client-node?`);
   if (markers(types.get(name).comments, 'structType')[0] === 'atomic') structTypes[name] = 'atomic';
+  const about = describeType(types.get(name).comments);
+  if (isSpoiledByClient(about)) fieldDescriptions[`${name}.`] = about;
   // No client sends a list.
   if (!(name.endsWith('List') && fields.has('items'))) addMessage(name);
   for (const field of jsonFields(name).filter(({ json }) => fields.has(json))) {
-    // The client lacks the description of every field whose type is a reference.
-    const description = documentation.get(field.owner)?.[field.json];
-    if (description && /^[@IT]/.test(fields.get(field.json).code)) fieldDescriptions[`${name}.${field.json}`] = description;
     const facts = factsOf(field, fields.get(field.json));
+    // An empty line at the end of a comment stays before the list of an enum's values.
+    const description =
+      facts.enumType !== undefined && !field.goType.startsWith('[')
+        ? describe(field.comments).slice(0, -1).trimStart()
+        : describe(field.comments).trim();
+    // The client describes a field whose type is a reference by that type, or not at all.
+    if (isSpoiledByClient(description) || /^[@ITa]/.test(fields.get(field.json).code))
+      fieldDescriptions[`${name}.${field.json}`] = description;
     if (Object.values(facts).some((value) => value !== undefined)) fieldFacts[`${name}.${field.json}`] = facts;
     if (facts.enumType !== undefined) enumValues[field.type] = [...new Set(constants.get(field.type))].sort();
   }

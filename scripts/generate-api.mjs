@@ -122,8 +122,11 @@ function clean(comment) {
     .trim();
 }
 
-/** `core.v1.Pod.spec` -> text. The client does not describe struct fields, and describes IntOrString fields by their type. */
-const fieldDescriptions = JSON.parse(read(path.join(root, 'src/api/vendor/field-descriptions.json')));
+/** `core.v1.Pod.spec`, or `core.v1.Pod.` for the type itself -> text, where the client has none or a spoiled one. */
+const fieldDescriptions = Object.assign(
+  {},
+  ...['field-descriptions.json', 'aggregator-descriptions.json'].map((file) => JSON.parse(read(path.join(root, 'src/api/vendor', file)))),
+);
 
 const parsed = new Map();
 const model = (name) => {
@@ -195,12 +198,11 @@ for (const [name, definition] of sorted) {
     return `${field.json}${field.required ? '!' : ''}:${text}`;
   });
   lines.push(`${definition} ${codes.join(' ')}`.trimEnd());
-  const texts = { '': description };
-  for (const field of fields) {
-    const text = fieldDescriptions[`${definition}.${field.json}`] ?? field.description;
-    if (text) texts[field.json] = text;
-  }
-  descriptions[definition] = texts;
+  descriptions[definition] = Object.fromEntries([['', description], ...fields.map((field) => [field.json, field.description])]);
+}
+for (const [key, text] of Object.entries(fieldDescriptions)) {
+  const dot = key.lastIndexOf('.');
+  (descriptions[key.slice(0, dot)] ??= {})[key.slice(dot + 1)] = text;
 }
 
 mkdirSync(output, { recursive: true });

@@ -220,6 +220,19 @@ function definitionSchema(definition: Definition, dialect: OpenApiDialect, used:
   };
 }
 
+/** Adds descriptions to a schema that is no struct of the structure. */
+function described(name: string, schema: Node, field = ''): Node {
+  const properties = Object.entries((schema['properties'] ?? {}) as Readonly<Record<string, Node>>);
+  return {
+    ...omitEmpty({ description: describe(name, field) }),
+    ...schema,
+    ...definedFields({
+      properties:
+        properties.length === 0 ? undefined : Object.fromEntries(properties.map(([key, each]) => [key, described(name, each, key)])),
+    }),
+  };
+}
+
 export function schemasOf(roots: Iterable<string>, dialect: OpenApiDialect): Readonly<Record<string, Node>> {
   const schemas: Record<string, Node> = {};
   const wanted = new Set(roots);
@@ -227,10 +240,11 @@ export function schemasOf(roots: Iterable<string>, dialect: OpenApiDialect): Rea
     // The Set grows during iteration, so newly found definitions are visited too.
     if (name.startsWith('special:')) {
       const kind = name.slice('special:'.length);
-      schemas[specialNames[kind] ?? kind] = specialSchema(kind, dialect);
+      const full = specialNames[kind] ?? kind;
+      schemas[full] = described(full, specialSchema(kind, dialect));
     } else if (name.startsWith('loose:')) {
       const full = name.slice('loose:'.length);
-      schemas[full] = looseSchemas[full] ?? {};
+      schemas[full] = described(full, looseSchemas[full] ?? {});
     } else schemas[fullDefinitionName(name)] = definitionSchema(definitionOf(name), dialect, wanted);
   }
   return Object.fromEntries(Object.entries(schemas).sort(([a], [b]) => ascending(a, b)));

@@ -1,5 +1,5 @@
-// Descriptions of definitions and fields. They are large (0.6 MB), so the caller loads generated/descriptions.ts and provides them;
-// without them the most used kinds are described in our own words (own-descriptions.ts).
+// Descriptions of definitions and fields. They are large (0.7 MB), so only `npm run serve` loads generated/descriptions.ts and
+// provides them. In the page, the most used kinds are described in our own words (own-descriptions.ts).
 import { ownDescription } from './own-descriptions.ts';
 
 export type Descriptions = Readonly<Record<string, Readonly<Record<string, string>>>>;
@@ -15,5 +15,5 @@ export function provideDescriptions(descriptions: Descriptions): void {
 export function describe(definition: string, field = ''): string {
   // A name such as `constructor` finds what every object inherits.
   const text: unknown = provided?.[definition]?.[field];
-  return typeof text === 'string' && text !== '' ? text : ownDescription(definition, field);
+  return typeof text === 'string' ? text : ownDescription(definition, field);
 }

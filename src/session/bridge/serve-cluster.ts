@@ -71,7 +71,7 @@ const maxReportedProblems = 10;
 const yieldToEventLoop = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 export async function serveCluster(options: ServeOptions): Promise<ServedCluster> {
-  // The descriptions for `kubectl explain`. The page loads them on demand.
+  // The descriptions for `kubectl explain`. The page does without them.
   provideDescriptions((await import('../../api/generated/descriptions.ts')).descriptions);
   const saved = options.stateFile === undefined ? undefined : readHead(options.stateFile);
   if (saved !== undefined && options.chosen === true) compare(options, saved.run);
