@@ -123,10 +123,6 @@ export function declareKind<T extends ApiObject>(parts: KindParts<T>): KindDecla
       if (status !== undefined) next = merged(next, { status });
     }
     if (counted !== false) next = withGeneration(next, 1);
-    else if (next.metadata.generation !== undefined) {
-      const { generation: _, ...metadata } = next.metadata;
-      next = { ...next, metadata };
-    }
     return parts.prepareForCreate?.(next) ?? next;
   };
   const prepareForUpdate = (object: T, old: T): T => {

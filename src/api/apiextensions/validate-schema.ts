@@ -31,10 +31,12 @@ const structuralKeywords = {
   'x-kubernetes-embedded-resource': 'false',
   'x-kubernetes-int-or-string': 'false',
 } as const;
-const unsupported = ['id', '$ref', '$schema', 'additionalItems', 'patternProperties', 'definitions', 'dependencies'] as const;
+const unsupported = ['id', '$ref', 'additionalItems', 'patternProperties', 'definitions', 'dependencies'] as const;
 
 export function validateSchema(schema: JSONSchemaProps, path: string, errors: FieldErrors): void {
   const before = errors.length;
+  if (schema.nullable === true) errors.push(forbidden(`${path}.nullable`, 'nullable cannot be true at the root'));
+  if (schema.additionalProperties !== undefined) errors.push(forbidden(`${path}.additionalProperties`, 'must not be used at the root'));
   checkStructure(schema, path, 'root', errors);
   // Check rules and defaults only if the schema itself is valid.
   if (errors.length > before) return;
@@ -110,8 +112,9 @@ const sorted = <T>(record: Readonly<Record<string, T>> | undefined): readonly (r
 
 function checkKeywords(schema: JSONSchemaProps, path: string, errors: FieldErrors): void {
   const given = schema as Readonly<Record<string, unknown>>;
-  for (const name of unsupported)
-    if (given[name] !== undefined && name !== '$schema') errors.push(forbidden(`${path}.${name}`, `${name} is not supported`));
+  for (const name of unsupported) if (given[name] !== undefined) errors.push(forbidden(`${path}.${name}`, `${name} is not supported`));
+  // The real server names the root, wherever the keyword stands.
+  if (given['$schema']) errors.push(invalid(path.replace(/(?<=openAPIV3Schema).*/, ''), '', "OpenAPIV3Schema 'schema' is not supported"));
   if (schema.type === 'null') errors.push(forbidden(`${path}.type`, 'type cannot be set to null, use nullable as an alternative'));
   if (schema.uniqueItems === true)
     errors.push(forbidden(`${path}.uniqueItems`, 'uniqueItems cannot be set to true since the runtime complexity becomes quadratic'));

@@ -3,10 +3,11 @@ import type { FieldError } from '../contract.ts';
 import { declareKind } from '../kind.ts';
 import type { ApiObject } from '../meta/object.ts';
 import { invalid, required, type FieldErrors } from '../validation/field-error.ts';
+import type { ResourceAttributes } from '../generated/authorization-v1.ts';
 
 type Review = ApiObject & {
   readonly spec?: {
-    readonly resourceAttributes?: object;
+    readonly resourceAttributes?: ResourceAttributes;
     readonly nonResourceAttributes?: object;
     readonly user?: string;
     readonly groups?: readonly string[];
@@ -36,8 +37,16 @@ const review = (
   return { ...declared, validate };
 };
 
-function checkAttributes(spec: Review['spec']): FieldErrors {
+function checkAttributes({ metadata, spec }: Review, isLocal = false): FieldErrors {
   const errors: FieldErrors = [];
+  if (metadata?.name || metadata?.generateName || metadata?.labels || metadata?.annotations)
+    errors.push(invalid('metadata', metadata, isLocal ? 'must be empty except for namespace' : 'must be empty'));
+  for (const name of ['fieldSelector', 'labelSelector'] as const) {
+    const selector = spec?.resourceAttributes?.[name];
+    const at = `spec.resourceAttributes.${name}`;
+    if (selector !== undefined && !selector.rawSelector && selector.requirements === undefined)
+      errors.push(required(`${at}.requirements`, `when ${at} is specified, requirements or rawSelector is required`));
+  }
   if (spec?.resourceAttributes !== undefined && spec.nonResourceAttributes !== undefined)
     errors.push(
       invalid('spec.nonResourceAttributes', spec.nonResourceAttributes, 'cannot be specified in combination with resourceAttributes'),
@@ -53,8 +62,9 @@ function checkAttributes(spec: Review['spec']): FieldErrors {
   return errors;
 }
 
-function checkSubject(spec: Review['spec']): FieldErrors {
-  const errors = checkAttributes(spec);
+function checkSubject(review: Review, isLocal = false): FieldErrors {
+  const { spec } = review;
+  const errors = checkAttributes(review, isLocal);
   if (!spec?.user && (spec?.groups ?? []).length === 0)
     errors.push(invalid('spec.user', spec?.user ?? '', 'at least one of user or group must be specified'));
   return errors;
@@ -63,8 +73,8 @@ function checkSubject(spec: Review['spec']): FieldErrors {
 export const reviewKinds = [
   review('authentication.k8s.io', 'SelfSubjectReview', 'selfsubjectreviews', false, () => []),
   review('authentication.k8s.io', 'TokenReview', 'tokenreviews', false, ({ spec }) => (spec?.token ? [] : [required('spec.token')])),
-  review('authorization.k8s.io', 'LocalSubjectAccessReview', 'localsubjectaccessreviews', true, ({ spec }) => checkSubject(spec)),
-  review('authorization.k8s.io', 'SelfSubjectAccessReview', 'selfsubjectaccessreviews', false, ({ spec }) => checkAttributes(spec)),
+  review('authorization.k8s.io', 'LocalSubjectAccessReview', 'localsubjectaccessreviews', true, (local) => checkSubject(local, true)),
+  review('authorization.k8s.io', 'SelfSubjectAccessReview', 'selfsubjectaccessreviews', false, checkAttributes),
   review('authorization.k8s.io', 'SelfSubjectRulesReview', 'selfsubjectrulesreviews', false, () => []),
-  review('authorization.k8s.io', 'SubjectAccessReview', 'subjectaccessreviews', false, ({ spec }) => checkSubject(spec)),
+  review('authorization.k8s.io', 'SubjectAccessReview', 'subjectaccessreviews', false, checkSubject),
 ];

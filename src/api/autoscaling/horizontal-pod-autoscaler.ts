@@ -2,6 +2,7 @@
 import type { FieldError } from '../contract.ts';
 import type {
   ContainerResourceMetricSource,
+  CrossVersionObjectReference,
   HorizontalPodAutoscaler,
   HorizontalPodAutoscalerSpec,
   HPAScalingRules,
@@ -112,9 +113,11 @@ function validateMetric(errors: FieldErrors, metric: MetricSpec, field: string):
       if (name !== own) errors.push(forbidden(`${field}.${name}`, 'must populate the given metric source only'));
 }
 
-function checkReference(errors: FieldErrors, { kind, name }: { readonly kind: string; readonly name: string }, field: string): void {
+function checkReference(errors: FieldErrors, { apiVersion = '', kind, name }: CrossVersionObjectReference, field: string): void {
   checkSegment(errors, kind, `${field}.kind`);
   checkSegment(errors, name, `${field}.name`);
+  if (apiVersion.split('/').length > 2)
+    errors.push(invalid(`${field}.apiVersion`, apiVersion, `unexpected GroupVersion string: ${apiVersion}`));
 }
 
 function validateRules(
@@ -145,10 +148,8 @@ function validateAutoscaler({ spec }: HorizontalPodAutoscaler): readonly FieldEr
   if (most < least) errors.push(invalid('spec.maxReplicas', most, 'must be greater than or equal to `minReplicas`'));
   checkReference(errors, spec.scaleTargetRef, 'spec.scaleTargetRef');
   const { apiVersion = '', kind } = spec.scaleTargetRef;
-  const at = 'spec.scaleTargetRef.apiVersion';
-  if (apiVersion.split('/').length > 2) errors.push(invalid(at, apiVersion, `unexpected GroupVersion string: ${apiVersion}`));
-  else if (apiVersion.indexOf('/') < 1 && kind !== 'ReplicationController')
-    errors.push(invalid(at, apiVersion, 'apiVersion must specify API group'));
+  if (apiVersion.indexOf('/') < 1 && kind !== 'ReplicationController')
+    errors.push(invalid('spec.scaleTargetRef.apiVersion', apiVersion, 'apiVersion must specify API group'));
   metrics.forEach((metric, index) => validateMetric(errors, metric, `spec.metrics[${index}]`));
   if (least === 0 && !metrics.some(({ type }) => type === 'Object' || type === 'External'))
     errors.push(forbidden('spec.metrics', 'must specify at least one Object or External metric to support scaling to zero replicas'));

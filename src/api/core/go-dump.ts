@@ -133,6 +133,7 @@ const structTexts: Readonly<Record<string, string>> = {
   StatefulSetStrategy: 'Type:s RollingUpdate*PartitionedUpdate',
   PartitionedUpdate: 'Partition:n MaxUnavailable:p',
   ObjectReference: 'Kind:s Namespace:s Name:s UID/uid:s APIVersion/apiVersion:s ResourceVersion:s FieldPath:s',
+  CSINodeDriver: 'Name:s NodeID:s TopologyKeys:l Allocatable*Any',
   ParentReference: 'Group:s Resource:s Namespace:s Name:s',
 };
 

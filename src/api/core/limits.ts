@@ -7,7 +7,6 @@ import { isQualifiedName } from '../meta/names.ts';
 import { compareQuantity, formatQuantity, quantityOf, type Quantity } from '../meta/quantity.ts';
 import { age } from '../printing/cells.ts';
 import { checkText, duplicate, forbidden, invalid, required, type FieldErrors } from '../validation/field-error.ts';
-import { immutableField } from '../validation/metadata.ts';
 import { checkAmount, checkContainerResourceName, checkResourceName, isQuotaResource } from './resource-validation.ts';
 
 type Amounts = Readonly<Record<string, string>>;
@@ -114,6 +113,9 @@ export const limitRangeKind = declareKind<LimitRange>({
   storagePrefix: 'limitranges',
   definition: 'io.k8s.api.core.v1.LimitRange',
   defaults: (range) => mapField(range, 'spec', (spec) => mapField(spec, 'limits', (limits) => mapSame(limits, defaultItem))),
+  // Unlike every other kind, a LimitRange without a name gets a UUID.
+  prepareForCreate: (range) =>
+    range.metadata.name ? range : { ...range, metadata: { ...range.metadata, name: range.metadata.uid ?? '' } },
   validate: validateLimitRange,
   columns: [column('Name', 'string', 0, 'name'), column('Created At', 'date')],
   row: (range) => [range.metadata.name, range.metadata.creationTimestamp ?? null],
@@ -216,7 +218,8 @@ export const resourceQuotaKind = declareKind<ResourceQuota>({
   },
   validateUpdate: (next, old) => {
     const errors = validateQuota(next);
-    immutableField(errors, next.spec.scopes ?? [], old.spec.scopes ?? [], 'spec.scopes');
+    const [scopes, before] = [next, old].map(({ spec }) => [...new Set(spec.scopes)].sort().join());
+    if (scopes !== before) errors.push(invalid('spec.scopes', next.spec.scopes, 'field is immutable'));
     return errors;
   },
   columns: columns('Name Request Limit Age'),

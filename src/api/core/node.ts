@@ -101,6 +101,7 @@ export const nodeKind = declareKind<Node>({
       errors.push(forbidden('spec.podCIDRs', 'node updates may not change podCIDR except from "" to valid'));
     if (old.spec?.providerID && next.spec?.providerID !== old.spec.providerID)
       errors.push(forbidden('spec.providerID', 'node updates may not change providerID except from "" to valid'));
+    if (next.spec?.externalID !== old.spec?.externalID) errors.push(forbidden('spec.externalID', 'may not be updated'));
     return errors;
   },
   columns: columns('Name Status Roles Age Version', 'Internal-IP External-IP OS-Image Kernel-Version Container-Runtime'),

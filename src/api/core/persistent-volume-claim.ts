@@ -99,10 +99,6 @@ function validateClaimUpdate(next: PersistentVolumeClaim, old: PersistentVolumeC
         isBound && size !== undefined && had !== undefined
           ? { ...spec.resources, requests: { ...spec.resources?.requests, storage: had } }
           : undefined,
-      volumeAttributesClassName:
-        isBound && spec.volumeAttributesClassName !== undefined && before.volumeAttributesClassName !== undefined
-          ? before.volumeAttributesClassName
-          : undefined,
     }),
   };
   const taken = {
@@ -110,6 +106,7 @@ function validateClaimUpdate(next: PersistentVolumeClaim, old: PersistentVolumeC
     ...definedFields({
       volumeName: before.volumeName ? undefined : spec.volumeName,
       storageClassName: before.storageClassName === undefined ? spec.storageClassName : undefined,
+      volumeAttributesClassName: isBound ? spec.volumeAttributesClassName : undefined,
     }),
   };
   if (!sameJson(compared, taken)) {

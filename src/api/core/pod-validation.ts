@@ -29,6 +29,7 @@ import { checkId, checkProfiles } from './security-validation.ts';
 import { validateVolumes } from './volume-validation.ts';
 import { validatePodClaims } from '../resource/validation.ts';
 import { appArmorPrefix } from '../meta/well-known.ts';
+import { checkWindowsOptions, checkHostProcesses } from './windows-validation.ts';
 
 const hasOwnPolicy = ({ restartPolicy, restartPolicyRules }: Container): boolean => (restartPolicy ?? restartPolicyRules) !== undefined;
 
@@ -135,6 +136,7 @@ function validateSecurity(errors: FieldErrors, context: PodSecurityContext, spec
   if (context.sysctls !== undefined) validateSysctls(errors, context.sysctls, `${field}.sysctls`);
   checkOneOf(errors, context.fsGroupChangePolicy, `${field}.fsGroupChangePolicy`, ['Always', 'OnRootMismatch']);
   checkProfiles(errors, context, field);
+  checkWindowsOptions(errors, context.windowsOptions, field);
   checkOneOf(errors, context.supplementalGroupsPolicy, `${field}.supplementalGroupsPolicy`, ['Merge', 'Strict']);
   checkOneOf(errors, context.seLinuxChangePolicy, `${field}.seLinuxChangePolicy`, ['MountOption', 'Recursive']);
 }
@@ -201,6 +203,7 @@ function validatePodSpec(errors: FieldErrors, spec: PodSpec, field: string, isPo
   if (spec.dnsConfig !== undefined || spec.dnsPolicy === 'None' || spec.readinessGates !== undefined || spec.schedulingGates !== undefined)
     validateOtherFields(errors, spec, field);
   validateSpread(errors, spec, `${field}.topologySpreadConstraints`);
+  checkHostProcesses(errors, spec, field);
   if (spec.hostUsers === false) checkOwnUsers(errors, spec, field);
   if (spec.serviceAccountName) checkText(errors, spec.serviceAccountName, `${field}.serviceAccountName`, isDns1123Subdomain);
   if (spec.nodeName) checkText(errors, spec.nodeName, `${field}.nodeName`, isDns1123Subdomain);

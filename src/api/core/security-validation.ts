@@ -3,6 +3,7 @@ import type { AppArmorProfile, SeccompProfile, SecurityContext, PodSpec } from '
 import { checkOneOf, invalid, required, type FieldErrors } from '../validation/field-error.ts';
 import { goStruct } from './go-dump.ts';
 import { checkRelativePath } from './mount-validation.ts';
+import { checkWindowsOptions } from './windows-validation.ts';
 
 export function checkId(errors: FieldErrors, id: number | undefined, field: string): void {
   if (id !== undefined && (id < 0 || id > 2_147_483_647)) errors.push(invalid(field, id, 'must be between 0 and 2147483647, inclusive'));
@@ -48,6 +49,7 @@ export function validateSecurityContext(errors: FieldErrors, context: SecurityCo
   if (context.procMount === 'Unmasked' && hostUsers !== false)
     errors.push(invalid(`${field}.procMount`, 'Unmasked', '`hostUsers` must be false to use `Unmasked`'));
   checkProfiles(errors, context, field);
+  checkWindowsOptions(errors, context.windowsOptions, field);
   const addsAdmin = context.capabilities?.add?.includes('CAP_SYS_ADMIN') === true;
   if (context.allowPrivilegeEscalation === false && (context.privileged === true || addsAdmin))
     reportEscalation(errors, context, field, addsAdmin);

@@ -181,6 +181,7 @@ export function validateService({ metadata, spec }: Service): readonly FieldErro
     errors.push(
       invalid('spec.healthCheckNodePort', health, "may only be set when `type` is 'LoadBalancer' and `externalTrafficPolicy` is 'Local'"),
     );
+  else if (health) for (const problem of isPortNumber(health)) errors.push(invalid('spec.healthCheckNodePort', health, problem));
   checkOneOf(errors, spec.internalTrafficPolicy, 'spec.internalTrafficPolicy', ['Cluster', 'Local']);
   checkOneOf(errors, spec.trafficDistribution, 'spec.trafficDistribution', ['PreferClose', 'PreferSameZone', 'PreferSameNode']);
   return errors;
@@ -192,6 +193,8 @@ export function validateServiceUpdate(next: Service, old: Service): readonly Fie
   if (!hasPlainAddress(spec)) checkAddresses(errors, spec);
   if (errors.length > 0) return errors;
   const isNamed = spec.type === 'ExternalName' || before.type === 'ExternalName';
+  if (!isNamed && before.ipFamilies?.length === 2 && spec.ipFamilies?.length === 1 && spec.ipFamilyPolicy !== 'SingleStack')
+    return [invalid('spec.ipFamilyPolicy', spec.ipFamilyPolicy, "must be 'SingleStack' to release the secondary IP family")];
   if (!isNamed && before.clusterIPs !== undefined && spec.clusterIPs?.[0] !== before.clusterIPs[0])
     errors.push(
       invalid(

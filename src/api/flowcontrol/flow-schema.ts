@@ -6,7 +6,7 @@ import type { Unvalidated } from '../meta/object.ts';
 import { age, none } from '../printing/cells.ts';
 import { checkOneOf, checkText, forbidden, invalid, notSupported, required, type FieldErrors } from '../validation/field-error.ts';
 import { conditionTypes } from '../validation/status.ts';
-import { isDns1123Subdomain } from '../meta/names.ts';
+import { isDns1123Label, isDns1123Subdomain } from '../meta/names.ts';
 
 const maxPrecedence = 10_000;
 const verbs = ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'proxy', 'update', 'watch'];
@@ -68,8 +68,10 @@ function validateSubject(errors: FieldErrors, subject: Subject, at: string): voi
     else if (!subject[field].name) errors.push(required(`${at}.${field}.name`));
   }
   if (subject.kind === 'ServiceAccount' && subject.serviceAccount !== undefined) {
-    const { namespace } = subject.serviceAccount;
+    const { name, namespace } = subject.serviceAccount;
+    if (name && name !== '*') checkText(errors, name, `${at}.serviceAccount.name`, isDns1123Subdomain);
     if (!namespace) errors.push(required(`${at}.serviceAccount.namespace`, 'must specify namespace for service account'));
+    else checkText(errors, namespace, `${at}.serviceAccount.namespace`, isDns1123Label);
   }
 }
 
@@ -81,6 +83,13 @@ function validateResourceRule(errors: FieldErrors, rule: ResourcePolicyRule, at:
     errors.push(required(`${at}.namespaces`, 'resource rules that are not cluster scoped must supply at least one namespace'));
   if ((rule.namespaces ?? []).length > 1 && rule.namespaces?.includes('*') === true)
     errors.push(invalid(`${at}.namespaces`, rule.namespaces, "if '*' is present, must not specify other namespaces"));
+  else
+    rule.namespaces?.forEach((namespace, index) => {
+      for (const problem of namespace === '*' ? [] : isDns1123Label(namespace))
+        errors.push(
+          invalid(`${at}.namespaces[${index}]`, namespace, `each member of this list must be '*' or a DNS-1123 label; ${problem}`),
+        );
+    });
 }
 
 function checkList(

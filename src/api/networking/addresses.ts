@@ -4,7 +4,7 @@ import type { IPAddress, ServiceCIDR } from '../generated/networking-v1.ts';
 import { columns, declareKind } from '../kind.ts';
 import { age } from '../printing/cells.ts';
 import { checkText, invalid, required, type FieldErrors } from '../validation/field-error.ts';
-import { checkSegment, immutableField } from '../validation/metadata.ts';
+import { checkSegment } from '../validation/metadata.ts';
 import { formatIp, parseIp } from './ip.ts';
 import { isDns1123Subdomain } from '../meta/names.ts';
 import { sameJson } from '../meta/equality.ts';
@@ -32,9 +32,14 @@ export const serviceCidrKind = declareKind<ServiceCIDR>({
   definition: 'io.k8s.api.networking.v1.ServiceCIDR',
   validate: validateCidr,
   validateUpdate: (next, old) => {
-    const errors: FieldErrors = [...validateCidr(next)];
-    immutableField(errors, next.spec?.cidrs, old.spec?.cidrs, 'spec.cidrs');
-    return errors;
+    const [cidrs = [], before = []] = [next.spec?.cidrs, old.spec?.cidrs];
+    // A range of the other IP family may be added.
+    const isAdded = before.length === 1 && cidrs.length === 2;
+    if (!isAdded && cidrs.length !== before.length) return [invalid('spec.cidrs', next.spec?.cidrs, 'field is immutable')];
+    const changed = before.flatMap((cidr, at) =>
+      cidr === cidrs[at] ? [] : [invalid(`spec.cidrs[${at}]`, cidrs[at], 'field is immutable')],
+    );
+    return isAdded ? [...changed, ...validateCidr(next)] : changed;
   },
   columns: columns('Name CIDRs Age'),
   row: (cidr, nowMs) => [cidr.metadata.name, (cidr.spec?.cidrs ?? []).join(','), age(cidr, nowMs)],

@@ -12,11 +12,22 @@ import type {
   ResourceSlice,
 } from '../generated/resource-v1.ts';
 import { isDns1123Label, isDns1123Subdomain } from '../meta/names.ts';
-import { checkNonNegative, checkOneOf, checkText, duplicate, forbidden, invalid, required, tooMany } from '../validation/field-error.ts';
+import {
+  checkNonNegative,
+  checkOneOf,
+  checkText,
+  duplicate,
+  forbidden,
+  invalid,
+  required,
+  tooLong,
+  tooMany,
+} from '../validation/field-error.ts';
 import type { FieldErrors } from '../validation/field-error.ts';
 import { immutableField } from '../validation/metadata.ts';
 import { alternativesOf, maxAlternatives, maxConsumers, maxDevicesPerClaim } from './claims.ts';
 import { invalidGoStruct } from '../core/go-dump.ts';
+import { checkDriver } from '../core/volume-validation.ts';
 
 const maxDevicesPerSlice = 128;
 
@@ -40,6 +51,24 @@ function checkNamed<T extends { readonly name: string }>(
 function checkRequiredName(errors: FieldErrors, name: string | undefined, field: string): void {
   if (name) checkText(errors, name, field, isDns1123Subdomain);
   else errors.push(required(field));
+}
+
+function checkDriverName(errors: FieldErrors, name: string | undefined, field: string): void {
+  if (!name) return void errors.push(required(field));
+  checkDriver(errors, name, field);
+}
+
+const identifierRule =
+  "a valid C identifier must start with alphabetic character or '_', followed by a string of alphanumeric characters or '_' " +
+  "(e.g. 'my_name',  or 'MY_NAME',  or 'MyName', regex used for validation is '[A-Za-z_][A-Za-z0-9_]*')";
+
+/** The name of an attribute or a capacity: `model`, or `example.com/model`. */
+function checkAttributeName(errors: FieldErrors, name: string, field: string): void {
+  const [id = '', domain, more] = name.split('/').reverse();
+  if (more !== undefined) return;
+  if (domain) checkDriver(errors, domain, field);
+  if (id.length > 32) errors.push(tooLong(field, 32));
+  if (!/^[A-Za-z_]\w*$/.test(id)) errors.push(invalid(field, id, identifierRule));
 }
 
 export function validatePodClaims(errors: FieldErrors, claims: readonly PodResourceClaim[], field: string): void {
@@ -88,14 +117,19 @@ export function validateClaimSpec(spec: ResourceClaimSpec | undefined, field: st
   const errors: FieldErrors = [];
   const { requests = [], constraints = [], config = [] } = spec?.devices ?? {};
   const checkReferences = (names: readonly string[] | undefined, at: string): void =>
-    names?.forEach((name, index) => checkReference(errors, name, spec, `${at}.requests[${index}]`));
+    names?.forEach((name, index) => {
+      if (names.indexOf(name) < index) errors.push(duplicate(`${at}.requests[${index}]`, name));
+      else checkReference(errors, name, spec, `${at}.requests[${index}]`);
+    });
   checkNamed(errors, requests, `${field}.devices.requests`, maxDevicesPerClaim, (each, at) => checkRequest(errors, each, at));
   constraints.forEach((constraint, index) => {
     const at = `${field}.devices.constraints[${index}]`;
     const key = constraint.distinctAttribute === undefined ? 'matchAttribute' : 'distinctAttribute';
     checkReferences(constraint.requests, at);
-    if (!constraint[key]) errors.push(required(`${at}.${key}`));
-    else if (!constraint[key].includes('/')) errors.push(invalid(`${at}.${key}`, constraint[key], 'must include a domain'));
+    const name = constraint[key];
+    if (!name) return void errors.push(required(`${at}.${key}`, name === '' ? 'name required' : ''));
+    checkAttributeName(errors, name, `${at}.${key}`);
+    if (!name.includes('/')) errors.push(invalid(`${at}.${key}`, name, 'must include a domain'));
   });
   config.forEach((entry, index) => {
     const at = `${field}.devices.config[${index}]`;
@@ -107,7 +141,7 @@ export function validateClaimSpec(spec: ResourceClaimSpec | undefined, field: st
 
 function checkOpaque(errors: FieldErrors, { opaque }: DeviceClassConfiguration, field: string): void {
   if (opaque === undefined) return void errors.push(required(`${field}.opaque`));
-  checkRequiredName(errors, opaque.driver?.toLowerCase(), `${field}.opaque.driver`);
+  checkDriverName(errors, opaque.driver, `${field}.opaque.driver`);
   if (opaque.parameters === undefined) errors.push(required(`${field}.opaque.parameters`));
 }
 
@@ -161,7 +195,7 @@ function checkNodeSelector(errors: FieldErrors, { nodeSelector }: Pick<Device, '
 export function validateSlice({ spec }: ResourceSlice, old?: ResourceSlice): FieldErrors {
   const errors: FieldErrors = [];
   const { name = '', generation, resourceSliceCount = 0 } = spec.pool ?? {};
-  checkRequiredName(errors, spec.driver?.toLowerCase(), 'spec.driver');
+  checkDriverName(errors, spec.driver, 'spec.driver');
   for (const part of name.split('/')) checkRequiredName(errors, part, 'spec.pool.name');
   checkNonNegative(errors, generation, 'spec.pool.generation');
   if (resourceSliceCount <= 0) errors.push(invalid('spec.pool.resourceSliceCount', resourceSliceCount, 'must be greater than zero'));
@@ -169,6 +203,7 @@ export function validateSlice({ spec }: ResourceSlice, old?: ResourceSlice): Fie
     immutableField(errors, name, old.spec.pool.name, 'spec.pool.name');
     for (const key of ['driver', 'nodeName'] as const) immutableField(errors, spec[key], old.spec[key], `spec.${key}`);
   }
+  if (spec.nodeName === '') errors.push(invalid('spec.nodeName', '', 'must be either unset or set to a non-empty string'));
   const given = (['nodeName', 'nodeSelector', 'allNodes', 'perDeviceNodeSelection'] as const).filter((key) => spec[key]);
   const rule = 'exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required';
   if (given.length === 0) errors.push(required('spec', rule));
@@ -176,6 +211,8 @@ export function validateSlice({ spec }: ResourceSlice, old?: ResourceSlice): Fie
   checkNodeSelector(errors, spec, 'spec');
   checkNamed(errors, spec.devices ?? [], 'spec.devices', maxDevicesPerSlice, (device, at) => {
     checkNodeSelector(errors, device, at);
+    for (const part of ['attributes', 'capacity'] as const)
+      for (const key in device[part]) checkAttributeName(errors, key, `${at}.${part}[${key}]`);
     for (const [key, attribute] of Object.entries(device.attributes ?? {}))
       if (Object.keys(attribute ?? {}).length !== 1)
         errors.push(invalid(`${at}.attributes[${key}]`, attribute, 'exactly one value must be specified'));

@@ -85,6 +85,7 @@ export const csiNodeKind = declareKind<CSINode>({
   storagePrefix: 'csinodes',
   definition: 'io.k8s.api.storage.v1.CSINode',
   validate: validateCsiNode,
+  validateUpdate: validateCsiNode,
   columns: columns('Name Drivers# Age'),
   row: (node, nowMs) => [node.metadata.name, (node.spec?.drivers ?? []).length, age(node, nowMs)],
 });

@@ -17,6 +17,7 @@ import {
 } from '../validation/field-error.ts';
 import { immutableField } from '../validation/metadata.ts';
 import { validateLabelSelector } from '../validation/selector.ts';
+import { invalidGoStruct } from '../core/go-dump.ts';
 
 function checkUnique(errors: FieldErrors, values: readonly string[], fieldOf: (index: number) => string): void {
   values.forEach((value, index) => {
@@ -46,7 +47,8 @@ export function validateStorageClass(next: StorageClass, old?: StorageClass): Fi
       expressions.map(({ key }) => key),
       (at) => `${field}[${at}].key`,
     );
-    if (terms.findIndex((each) => sameJson(each, term)) < index) errors.push(duplicate(field, ''));
+    // The real server takes an empty term for a repeated one.
+    if (expressions.length === 0 || terms.findIndex((each) => sameJson(each, term)) < index) errors.push(duplicate(field, ''));
   });
   if (old === undefined) return errors;
   checkUnchanged(errors, next, old, ['parameters', 'provisioner', 'reclaimPolicy']);
@@ -75,7 +77,7 @@ export function validateDriver({ spec }: CSIDriver, old?: CSIDriver): FieldError
   return errors;
 }
 
-export function validateCsiNode({ spec }: CSINode): FieldErrors {
+export function validateCsiNode({ spec }: CSINode, old?: CSINode): FieldErrors {
   const errors: FieldErrors = [];
   const drivers = spec.drivers ?? [];
   drivers.forEach(({ name, nodeID, allocatable, topologyKeys }, index) => {
@@ -93,6 +95,13 @@ export function validateCsiNode({ spec }: CSINode): FieldErrors {
     drivers.map(({ name }) => name),
     (index) => `spec.drivers[${index}].name`,
   );
+  // Of a driver that stays, only the number of volumes may change.
+  for (const driver of drivers) {
+    const before = old?.spec.drivers?.find(({ name }) => name === driver.name);
+    const fixed = { ...driver, allocatable: undefined };
+    if (before !== undefined && !sameJson(fixed, { ...before, allocatable: undefined }))
+      errors.push(invalidGoStruct('spec.drivers', 'CSINodeDriver', fixed, 'field is immutable'));
+  }
   return errors;
 }
 

@@ -11,7 +11,7 @@ import {
 } from '../meta/names.ts';
 import { encodeUtf8 } from '../meta/base64.ts';
 import type { ObjectMeta, OwnerReference } from '../meta/object.ts';
-import { checkText, forbidden, invalid, required, tooLong, type FieldErrors } from './field-error.ts';
+import { checkNonNegative, checkText, forbidden, invalid, required, tooLong, type FieldErrors } from './field-error.ts';
 
 const totalAnnotationSizeLimit = 256 * 1024;
 const bytesOf = (text: string): number => (/^[\x00-\x7f]*$/.test(text) ? text.length : encodeUtf8(text).length);
@@ -108,6 +108,7 @@ export function validateMetadata(
       for (const problem of validateName('label', metadata.namespace))
         errors.push(invalid(`${field}.namespace`, metadata.namespace, problem));
   } else if (metadata.namespace) errors.push(forbidden(`${field}.namespace`, 'not allowed on this type'));
+  checkNonNegative(errors, metadata.generation, `${field}.generation`);
   validateShared(errors, metadata, field, finalizers);
   return errors;
 }
@@ -142,6 +143,8 @@ export function validateMetadataUpdate(
     }
   }
   if (next.resourceVersion === '') errors.push(invalid(`${field}.resourceVersion`, '', 'must be specified for an update'));
+  if (next.generateName !== old.generateName && /[/%]/.test(next.generateName ?? ''))
+    checkText(errors, next.generateName, `${field}.generateName`, isPathSegment);
   const immutable = (name: string, a: unknown, b: unknown): void => {
     if (!sameJson(a, b)) errors.push(invalid(`${field}.${name}`, a ?? '', 'field is immutable'));
   };

@@ -65,7 +65,7 @@ export function* admitUpdate(update: Update, given: StoredObject): Task<StoredOb
 function checkIdentity({ request, target, existing }: Update, given: StoredObject): void {
   const { declaration } = target.resource;
   const of = nameOf(target);
-  const { uid, resourceVersion: wanted = '', deletionTimestamp } = given.metadata;
+  const { uid, resourceVersion: wanted = '', deletionTimestamp, deletionGracePeriodSeconds: grace } = given.metadata;
   // The real server answers 500 here; this one reports the client's mistake as 400.
   if (!/^\d*$/.test(wanted)) throw badRequest(`strconv.ParseUint: parsing ${JSON.stringify(wanted)}: invalid syntax`);
   if (Number(wanted) !== 0 && wanted !== existing.metadata.resourceVersion) throw conflict(of, target.name);
@@ -77,10 +77,11 @@ function checkIdentity({ request, target, existing }: Update, given: StoredObjec
       [{ type: 'Invalid', field: 'metadata.resourceVersion', value: 0, detail: 'must be specified for an update' }],
       formatFieldError,
     );
-  const immutable = (field: string, value: string): ApiError =>
+  const immutable = (field: string, value: string | number): ApiError =>
     invalidObject(target.resource, target.name, [{ type: 'Invalid', field: `metadata.${field}`, value, detail: 'field is immutable' }]);
   if (deletionTimestamp !== undefined && existing.metadata.deletionTimestamp === undefined)
     throw immutable('deletionTimestamp', deletionTimestamp);
+  if (grace !== undefined && grace !== existing.metadata.deletionGracePeriodSeconds) throw immutable('deletionGracePeriodSeconds', grace);
   if (uid !== undefined && uid !== '' && uid !== existing.metadata.uid)
     throw request.info.verb === 'patch'
       ? immutable('uid', uid)

@@ -223,7 +223,8 @@ export class ServiceAddresses implements KindHooks {
         if (given !== undefined && given !== 0) {
           if (had.has(given) || taken.includes(given)) return port;
           const [low, high] = this.ports;
-          if (given < low || given > high)
+          // The real server's dry run does not look at the range.
+          if (!dryRun && (given < low || given > high))
             throw invalid(
               '',
               'Service',

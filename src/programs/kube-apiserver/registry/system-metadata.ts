@@ -34,6 +34,7 @@ export function keepSystemFields(given: StoredObject, existing: StoredObject, ke
   metadata.name = old.name;
   for (const field of kept) if (old[field] !== undefined) (metadata as Record<string, unknown>)[field] = old[field];
   if (keepGeneration && old.generation !== undefined) metadata.generation = old.generation;
+  else if (keepGeneration && metadata.generation !== undefined) delete metadata.generation;
   for (const field of trailingFields) if (old[field] !== undefined) (metadata as Record<string, unknown>)[field] = old[field];
   return { ...given, metadata };
 }
