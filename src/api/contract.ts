@@ -75,7 +75,7 @@ export interface KindDeclaration<T extends ApiObject = ApiObject> {
   /** Checks of an update through a subresource (`status`, `approval`...). */
   readonly validateSubresourceUpdate?: (subresource: string, object: T, old: T, warn?: (text: string) => void) => readonly FieldError[];
   /** Resets the fields that a client may not set through the main resource, such as status and generation. Pure. */
-  readonly prepareForCreate?: (object: T) => T;
+  readonly prepareForCreate?: (object: T, warn?: (text: string) => void) => T;
   readonly prepareForUpdate?: (object: T, old: T) => T;
   readonly prepareForStatusUpdate?: (object: T, old: T) => T;
   readonly columns: readonly Column[];

@@ -56,7 +56,7 @@ export interface KindParts<T extends ApiObject> {
   readonly generation?: boolean | 'and-annotations';
   /** The status of a new object; kinds with a status subresource begin with {} otherwise. */
   readonly initialStatus?: (object: T) => object | undefined;
-  readonly prepareForCreate?: (object: T) => T;
+  readonly prepareForCreate?: (object: T, warn?: (text: string) => void) => T;
   readonly prepareForUpdate?: (object: T, old: T) => T;
   readonly prepareForStatusUpdate?: (object: T, old: T) => T;
   readonly columns?: readonly Column[];
@@ -116,14 +116,14 @@ export function declareKind<T extends ApiObject>(parts: KindParts<T>): KindDecla
     ...((part === 'status' ? parts.validateStatus?.(object, old) : undefined) ?? []),
     ...(parts.validateSubresourceUpdate?.(part, object, old) ?? []),
   ];
-  const prepareForCreate = (object: T): T => {
+  const prepareForCreate = (object: T, warn?: (text: string) => void): T => {
     let next: T = object;
     if (hasStatus) {
       const status = parts.initialStatus === undefined ? {} : parts.initialStatus(object);
       if (status !== undefined) next = merged(next, { status });
     }
     if (counted !== false) next = withGeneration(next, 1);
-    return parts.prepareForCreate?.(next) ?? next;
+    return parts.prepareForCreate?.(next, warn) ?? next;
   };
   const prepareForUpdate = (object: T, old: T): T => {
     let next: T = object;
@@ -206,4 +206,10 @@ export function mapField<T extends object, K extends keyof T>(
   if (old === undefined || old === null) return object;
   const next = change(old);
   return next === old ? object : { ...object, [key]: next };
+}
+
+/** The object without these fields; the same object when it has none of them. */
+export function withoutFields<T extends object>(object: T, ...keys: readonly (keyof T)[]): T {
+  if (keys.every((key) => object[key] === undefined)) return object;
+  return Object.fromEntries(Object.entries(object).filter(([key]) => !keys.includes(key as keyof T))) as T;
 }

@@ -34,6 +34,7 @@ export const refs = {
   clusterRoles: v1('clusterroles', 'rbac.authorization.k8s.io'),
   validatingPolicies: v1('validatingadmissionpolicies', 'admissionregistration.k8s.io'),
   signingRequests: v1('certificatesigningrequests', 'certificates.k8s.io'),
+  volumeAttributesClasses: v1('volumeattributesclasses', 'storage.k8s.io'),
   volumeAttachments: v1('volumeattachments', 'storage.k8s.io'),
   ingresses: v1('ingresses', 'networking.k8s.io'),
   ingressClasses: v1('ingressclasses', 'networking.k8s.io'),

@@ -38,6 +38,8 @@ function validate({ metadata, spec = {} }: Unvalidated<APIService>): FieldErrors
   return errors;
 }
 
+const locallyAvailable = { type: 'Available', status: 'True', reason: 'Local', message: 'Local APIServices are always available' };
+
 export const apiServiceKind = declareKind<APIService>({
   categories: ['api-extensions'],
   namespaced: false,
@@ -48,8 +50,8 @@ export const apiServiceKind = declareKind<APIService>({
   storagePrefix: 'apiregistration.k8s.io/apiservices',
   definition: 'io.k8s.kube-aggregator.pkg.apis.apiregistration.v1.APIService',
   nameRule: 'path-segment',
-  // A local APIService keeps the status that it was created with.
-  initialStatus: (service) => (service.spec?.service === undefined ? (service.status ?? {}) : {}),
+  initialStatus: ({ metadata, spec }) =>
+    spec?.service === undefined ? { conditions: [{ ...locallyAvailable, lastTransitionTime: metadata.creationTimestamp }] } : {},
   defaults: (service) => mapField(service, 'spec', (spec) => mapField(spec, 'service', (ref) => fill(ref, { port: 443 }))),
   validate,
   validateStatus: ({ status }) => {

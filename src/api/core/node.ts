@@ -1,6 +1,6 @@
 // Node: a machine that runs pods.
 import type { Node } from '../generated/core-v1.ts';
-import { columns, declareKind, fill } from '../kind.ts';
+import { columns, declareKind, fill, mapField, withoutFields } from '../kind.ts';
 import { isQualifiedName, isValidLabelValue } from '../meta/names.ts';
 import { checkCidr } from '../networking/address-validation.ts';
 import { age, none, unknown } from '../printing/cells.ts';
@@ -74,6 +74,9 @@ function address(node: Node, type: string): string {
   return node.status?.addresses?.find((each) => each.type === type)?.address ?? none;
 }
 
+/** Dynamic kubelet configuration left in v1.24. */
+const withoutConfigSource = (node: Node): Node => mapField(node, 'spec', (spec) => withoutFields(spec, 'configSource'));
+
 export const nodeKind = declareKind<Node>({
   kind: 'Node',
   resource: 'nodes',
@@ -91,6 +94,8 @@ export const nodeKind = declareKind<Node>({
     if (podCIDR === '' && podCIDRs[0] !== undefined) return { ...node, spec: { ...node.spec, podCIDR: podCIDRs[0] } };
     return node.spec === undefined ? { ...node, spec: {} } : node;
   },
+  prepareForCreate: withoutConfigSource,
+  prepareForUpdate: withoutConfigSource,
   validate: validateNode,
   validateStatus: ({ status }) => (isObviouslyValid(status) ? [] : validateNodeStatus(status)),
   validateUpdate: (next, old) => {

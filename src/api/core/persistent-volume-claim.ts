@@ -1,6 +1,6 @@
 // PersistentVolumeClaim: a request for a volume.
-import type { PersistentVolumeClaim, PersistentVolumeClaimSpec } from '../generated/core-v1.ts';
-import { columns, declareKind, fill } from '../kind.ts';
+import type { PersistentVolumeClaim, PersistentVolumeClaimSpec, TypedObjectReference } from '../generated/core-v1.ts';
+import { columns, declareKind, fill, withoutFields } from '../kind.ts';
 import { definedFields } from '../meta/defined-fields.ts';
 import { sameJson } from '../meta/equality.ts';
 import { isDns1123Subdomain } from '../meta/names.ts';
@@ -38,7 +38,10 @@ function alignDataSources(claim: PersistentVolumeClaim, old?: PersistentVolumeCl
   const isKnown = ['/PersistentVolumeClaim', 'snapshot.storage.k8s.io/VolumeSnapshot'].includes(`${source.apiGroup ?? ''}/${source.kind}`);
   // References to other namespaces are alpha, so the server drops them.
   const isDropped = dataSourceRef === undefined ? !isKnown && old?.spec.dataSource === undefined : Boolean(dataSourceRef.namespace);
-  return { ...claim, spec: isDropped ? rest : { ...rest, dataSource: source, dataSourceRef: source } };
+  return {
+    ...claim,
+    spec: isDropped ? rest : { ...rest, dataSource: withoutFields<TypedObjectReference>(source, 'namespace'), dataSourceRef: source },
+  };
 }
 
 /** Validates the access modes of a volume or claim. */
@@ -149,7 +152,7 @@ export const persistentVolumeClaimKind = declareKind<PersistentVolumeClaim>({
     const spec = defaultClaimSpec(claim.spec);
     return spec === claim.spec ? claim : { ...claim, spec };
   },
-  prepareForCreate: alignDataSources,
+  prepareForCreate: (claim) => alignDataSources(claim),
   prepareForUpdate: alignDataSources,
   validate: validateClaim,
   validateStatus: ({ status }) => {

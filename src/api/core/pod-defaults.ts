@@ -20,6 +20,7 @@ export function defaultPullPolicy(image: string | undefined): 'Always' | 'IfNotP
   if (image.includes('@')) return 'IfNotPresent';
   // A name that cannot be parsed has no tag either.
   if (/[^\w./:-]|[A-Z][^/:]*$/.test(image.replace(/:[^/]*$/, ''))) return 'IfNotPresent';
+  if (image.replace(/:[^/]*$/, '').length > 255) return 'IfNotPresent';
   const colon = image.lastIndexOf(':');
   const tag = colon > image.lastIndexOf('/') ? image.slice(colon + 1) : 'latest';
   return tag === 'latest' ? 'Always' : 'IfNotPresent';
@@ -53,20 +54,30 @@ function requestsFromLimits(resources: ResourceRequirements): ResourceRequiremen
 }
 
 /** A pod with limits of its own requests what its containers request, and otherwise its limits. */
-function defaultPodResources(own: ResourceRequirements, spec: PodSpec): ResourceRequirements {
+function defaultPodResources(given: ResourceRequirements, spec: PodSpec): ResourceRequirements {
+  const own = withHugePages(given, spec);
   if (own.limits === undefined) return own;
-  const missing = Object.entries(containerRequests(spec)).filter(
+  const missing = Object.entries(containerAmounts(spec, 'requests')).filter(
     ([name]) => /^(cpu|memory)$/.test(name) && own.requests?.[name] === undefined,
   );
   return requestsFromLimits(missing.length === 0 ? own : { ...own, requests: { ...own.requests, ...Object.fromEntries(missing) } });
 }
 
-/** The most that the containers request at one time. Sidecars run beside everything that starts after them. */
-function containerRequests({ containers = [], initContainers = [] }: PodSpec): ResourceList {
+/** A pod with resources of its own is limited to the huge pages of its containers, unless it names them itself. */
+function withHugePages(own: ResourceRequirements, spec: PodSpec): ResourceRequirements {
+  const named = { ...own.requests, ...own.limits };
+  const missing = Object.entries(containerAmounts(spec, 'limits')).filter(([name]) => name.startsWith('hugepages-') && !(name in named));
+  return missing.length === 0 || Object.keys(named).length === 0
+    ? own
+    : { ...own, limits: { ...own.limits, ...Object.fromEntries(missing) } };
+}
+
+/** The most that the containers request, or are limited to, at one time. Sidecars run beside everything that starts after them. */
+function containerAmounts({ containers = [], initContainers = [] }: PodSpec, part: 'requests' | 'limits'): ResourceList {
   let running: ResourceList = {};
   let peak: ResourceList = {};
   for (const container of [...initContainers, ...containers]) {
-    const together = addResources(running, container.resources?.requests ?? {});
+    const together = addResources(running, container.resources?.[part] ?? {});
     if (container.restartPolicy === 'Always' || containers.includes(container)) running = together;
     peak = maxResources(peak, together);
   }

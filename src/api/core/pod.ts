@@ -14,6 +14,7 @@ import { podStatusProblems } from './pod-status-validation.ts';
 import { validateTolerations } from './placement-validation.ts';
 import { validatePod, validatePodAnnotations } from './pod-validation.ts';
 import { matchesMap } from '../meta/labels.ts';
+import { withAppArmorFields } from './app-armor.ts';
 
 const mutableFields =
   'pod updates may not change fields other than `spec.containers[*].image`,`spec.initContainers[*].image`,' +
@@ -140,8 +141,11 @@ export const podKind = declareKind<Pod>({
   },
   validateUpdate: validatePodUpdate,
   validateStatus: podStatusProblems,
-  prepareForCreate: (pod) =>
-    pod.spec.affinity === undefined && pod.spec.topologySpreadConstraints === undefined ? pod : withOwnLabels(pod),
+  prepareForCreate: (pod, warn) =>
+    withAppArmorFields(
+      pod.spec.affinity === undefined && pod.spec.topologySpreadConstraints === undefined ? pod : withOwnLabels(pod),
+      warn,
+    ),
   prepareForStatusUpdate: (pod, old) => ({
     ...pod,
     metadata: { ...pod.metadata, ...(old.metadata.ownerReferences === undefined ? {} : { ownerReferences: old.metadata.ownerReferences }) },

@@ -1,6 +1,6 @@
 // EndpointSlice: addresses behind a Service, a hundred at a time.
 import type { EndpointSlice } from '../generated/discovery-v1.ts';
-import { columns, declareKind, fill, mapField, mapSame } from '../kind.ts';
+import { columns, declareKind, fill, mapField, mapSame, withoutFields } from '../kind.ts';
 import { isDns1123Label, isDns1123Subdomain, isQualifiedName, isValidLabelValue } from '../meta/names.ts';
 import { checkIp, checkReachableIp } from '../networking/address-validation.ts';
 import { formatIp, parseIp } from '../networking/ip.ts';
@@ -87,7 +87,9 @@ export const endpointSliceKind = declareKind<EndpointSlice>({
     const none = (list: readonly unknown[] | null | undefined): boolean => list !== null && (list ?? []).length === 0;
     let filled = none(slice.endpoints) ? { ...slice, endpoints: null } : slice;
     if (none(slice.ports)) filled = { ...filled, ports: null };
-    filled = mapField(filled, 'endpoints', (endpoints) => mapSame(endpoints, (endpoint) => fill(endpoint, { conditions: {} })));
+    filled = mapField(filled, 'endpoints', (endpoints) =>
+      mapSame(endpoints, (endpoint) => fill(withoutFields(endpoint, 'deprecatedTopology'), { conditions: {} })),
+    );
     return mapField(filled, 'ports', (ports) => mapSame(ports, (port) => fill(port, { name: '', protocol: 'TCP' })));
   },
   validate: validateSlice,

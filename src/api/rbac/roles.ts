@@ -35,6 +35,9 @@ function validateRules(errors: FieldErrors, rules: readonly PolicyRule[] | undef
   });
 }
 
+/** A role without rules shows `rules: null`. */
+const withRules = <T extends Role | ClusterRole>(role: T): T => (role.rules === undefined ? { ...role, rules: null } : role);
+
 const shared = { group, nameRule: 'path-segment' } as const;
 
 export const roleKind = declareKind<Role>({
@@ -43,6 +46,7 @@ export const roleKind = declareKind<Role>({
   resource: 'roles',
   storagePrefix: 'roles',
   definition: 'io.k8s.api.rbac.v1.Role',
+  defaults: withRules,
   validate: (role) => {
     const errors: FieldErrors = [];
     validateRules(errors, role.rules, true);
@@ -57,6 +61,7 @@ export const clusterRoleKind = declareKind<ClusterRole>({
   namespaced: false,
   storagePrefix: 'clusterroles',
   definition: 'io.k8s.api.rbac.v1.ClusterRole',
+  defaults: withRules,
   validate: (role) => {
     const errors: FieldErrors = [];
     validateRules(errors, role.rules, false);

@@ -5,6 +5,7 @@ import { canonicalQuantity, quantityOf } from '../meta/quantity.ts';
 import { isValidLabelValue } from '../meta/names.ts';
 import { appArmorPrefix } from '../meta/well-known.ts';
 import { formatIp, parseIp } from '../networking/ip.ts';
+import { appArmorAdvice } from '../core/app-armor.ts';
 
 type Strings = Readonly<Record<string, string>>;
 /** Takes the path of a field and the text about it. */
@@ -110,7 +111,7 @@ export function warnOfPod(warnAt: Warn, prefix: string, spec: PodSpec, annotatio
       ignored(`container.seccomp.security.alpha.kubernetes.io/${container.name}`, '1.27', 'seccompProfile');
     const appArmor = appArmorPrefix + container.name;
     if (appArmor in annotations && (container.securityContext?.appArmorProfile ?? spec.securityContext?.appArmorProfile) === undefined)
-      warn(`metadata.annotations[${appArmor}]`, 'deprecated since v1.30; use the "appArmorProfile" field instead');
+      warn(`metadata.annotations[${appArmor}]`, appArmorAdvice);
     warnOfBytes(warn, `${path}.resources`, container.resources);
     for (const [index, { name, value = '' }] of repeated(container.env, (each) => each.name)) {
       const extendsEarlier = value.includes(`$(${name})`) && value !== `$(${name})`;

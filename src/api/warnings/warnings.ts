@@ -16,12 +16,13 @@ import {
   warnOfVolume,
   type Warn,
 } from './pod-warnings.ts';
-import type { CSIStorageCapacity, StorageClass } from '../generated/storage-v1.ts';
+import type { CSIDriver, CSIStorageCapacity, StorageClass } from '../generated/storage-v1.ts';
 import type { EndpointSlice } from '../generated/discovery-v1.ts';
 import type { CustomResourceDefinition, JSONSchemaProps } from '../generated/apiextensions-v1.ts';
 import { isKnownFormat } from '../apiextensions/formats.ts';
 import { decodeBase64 } from '../meta/base64.ts';
 import { findKeyPairProblem } from './key-pair.ts';
+import { sameJson } from '../meta/equality.ts';
 
 /** The warnings about a valid, defaulted object of a built-in kind. `old` is undefined when the object is created. */
 export function computeWarnings(kind: string, object: ApiObject, old: ApiObject | undefined): readonly string[] {
@@ -160,6 +161,18 @@ const byKind: Readonly<Record<string, (warn: Warn, object: never, old: never) =>
     nodeTopology?.matchExpressions?.forEach(({ key }, index) => warnOfNodeLabel(warn, `nodeTopology.matchExpressions[${index}].key`, key));
     for (const [label, text] of oldNodeLabels)
       if (nodeTopology?.matchLabels?.[label] !== undefined) warn(`nodeTopology.matchLabels.${label}`, text);
+  },
+  CSIDriver(warn, { spec }: CSIDriver, old?: CSIDriver) {
+    if (
+      spec.serviceAccountTokenInSecrets === undefined &&
+      spec.tokenRequests !== undefined &&
+      !sameJson(spec.tokenRequests, old?.spec.tokenRequests)
+    )
+      warn(
+        '',
+        'spec.serviceAccountTokenInSecrets is unset; if supported by this CSI driver, ' +
+          'set to true to prevent possible logging of tokens in volume attributes',
+      );
   },
   Secret(warn, { type, data = {} }: Secret) {
     if (type !== 'kubernetes.io/tls') return;

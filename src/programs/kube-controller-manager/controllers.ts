@@ -20,7 +20,7 @@ import { startStatefulSetController } from './statefulset/controller.ts';
 import { startResourceQuotaController } from './resourcequota/controller.ts';
 import { startPodAutoscaler } from './podautoscaler/controller.ts';
 import { startPersistentVolumeBinder } from './persistentvolume-binder/controller.ts';
-import { startClaimProtection, startVolumeProtection } from './volume-protection/controller.ts';
+import { startAttributesClassProtection, startClaimProtection, startVolumeProtection } from './volume-protection/controller.ts';
 import { startPodGcController } from './pod-gc/controller.ts';
 import { startJobController } from './job/controller.ts';
 import { startGarbageCollector } from './garbage-collector/controller.ts';
@@ -68,6 +68,7 @@ const controllers: Readonly<Record<string, (context: ControllerContext) => void>
   'persistentvolume-binder-controller': startPersistentVolumeBinder,
   'persistentvolumeclaim-protection-controller': startClaimProtection,
   'persistentvolume-protection-controller': startVolumeProtection,
+  'volumeattributesclass-protection-controller': startAttributesClassProtection,
   'ephemeral-volume-controller': startEphemeralVolumeController,
   'resourceclaim-controller': startResourceClaimController,
   'service-cidr-controller': startServiceCidrController,

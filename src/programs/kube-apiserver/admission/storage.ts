@@ -2,20 +2,22 @@
 import { compareQuantity, quantityOf } from '../../../api/meta/quantity.ts';
 import { forbidden } from '../status.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
-import { type AdmissionPlugin, fieldsOf, specOf, withSpec } from './plugin.ts';
+import { type AdmissionPlugin, type AdmissionRequest, fieldsOf, specOf, withSpec } from './plugin.ts';
 
 const protections: Readonly<Record<string, string>> = {
   persistentvolumeclaims: 'kubernetes.io/pvc-protection',
   persistentvolumes: 'kubernetes.io/pv-protection',
+  'volumeattributesclasses.storage.k8s.io': 'kubernetes.io/vac-protection',
 };
+const protectionOf = ({ group, resource }: AdmissionRequest): string | undefined =>
+  protections[group === '' ? resource : `${resource}.${group}`];
 
 export const storageObjectInUseProtection: AdmissionPlugin = {
   name: 'StorageObjectInUseProtection',
-  handles: (request) =>
-    request.operation === 'CREATE' && request.group === '' && request.subresource === '' && protections[request.resource] !== undefined,
+  handles: (request) => request.operation === 'CREATE' && request.subresource === '' && protectionOf(request) !== undefined,
   mutate(request) {
     const object = request.object as StoredObject;
-    const finalizer = protections[request.resource] as string;
+    const finalizer = protectionOf(request) as string;
     const finalizers = object.metadata.finalizers ?? [];
     if (finalizers.includes(finalizer)) return undefined;
     return {

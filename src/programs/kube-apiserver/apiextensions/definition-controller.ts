@@ -192,17 +192,6 @@ export class DefinitionController {
         kind: 'APIService',
         metadata: { name, labels: { 'kube-aggregator.kubernetes.io/automanaged': 'true' } },
         spec: { group, version, groupPriorityMinimum: 1000, versionPriority: 100 },
-        status: {
-          conditions: [
-            {
-              type: 'Available',
-              status: 'True',
-              lastTransitionTime: formatTime(this.host.clock.wallMs()),
-              reason: 'Local',
-              message: 'Local APIServices are always available',
-            },
-          ],
-        },
       });
       this.registered.add(name);
     }

@@ -113,17 +113,6 @@ export class StartHooks {
           kind: 'APIService',
           metadata: { name: `${version}.${group}`, labels: { 'kube-aggregator.kubernetes.io/automanaged': 'onstart' } },
           spec: { ...(group === '' ? {} : { group }), groupPriorityMinimum, version, versionPriority },
-          status: {
-            conditions: [
-              {
-                type: 'Available',
-                status: 'True',
-                lastTransitionTime: formatTime(this.host.clock.wallMs()),
-                reason: 'Local',
-                message: 'Local APIServices are always available',
-              },
-            ],
-          },
         };
       });
     yield* this.ensureAll('/apis/apiregistration.k8s.io/v1/apiservices', services);

@@ -11,7 +11,7 @@ import type { StoredObject } from '../storage/watch-cache.ts';
 import type { KindHooks } from './kind-hooks.ts';
 import type { ApiRequest } from './request.ts';
 import type { ServedResource } from './resources.ts';
-import { keepSystemFields } from './system-metadata.ts';
+import { keepSystemFields, withoutDuplicateOwners } from './system-metadata.ts';
 import { type Target, nameOf, invalidObject, admissionRequest, storageKey } from './target.ts';
 
 export interface UpdateOptions {
@@ -54,7 +54,7 @@ interface Update {
 export function* admitUpdate(update: Update, given: StoredObject): Task<StoredObject> {
   const { admission, request, target, existing, options } = update;
   checkIdentity(update, given);
-  let next = keepSystemFields(given, existing, options.prepare !== 'none');
+  let next = keepSystemFields(withoutDuplicateOwners(given, request), existing, options.prepare !== 'none');
   next = yield* options.prepare === 'none' ? prepareSubresource(update, next) : prepareObject(update, next);
   if (options.finish !== undefined) next = options.finish(next);
   if (options.skipAdmission !== true) yield* admission.validate(admissionRequest(request, target, 'UPDATE', next, existing), request);

@@ -18,7 +18,7 @@ import { type KindHooks, createOnUpdate, returnsDeleted, isShortLived } from './
 import { sameValue, withMeta, type ApiRequest, type DeleteOptions } from './request.ts';
 import { computeWarnings } from '../../../api/warnings/warnings.ts';
 import { convertVersions, readStorageForm, fromStorageForm, toStorageVersion } from './storage-version.ts';
-import { ownMetadata, withoutName } from './system-metadata.ts';
+import { ownMetadata, withoutDuplicateOwners, withoutName } from './system-metadata.ts';
 import {
   findFailedPrecondition,
   type Target,
@@ -71,7 +71,7 @@ export class RestStore {
   *create(request: ApiRequest, target: Target, given: StoredObject): Task<StoredObject> {
     const { declaration } = target.resource;
     const of = nameOf(target);
-    let object = this.fillSystemFields(given, target);
+    let object = withoutDuplicateOwners(this.fillSystemFields(given, target), request);
     const { name } = object.metadata;
     const generated = given.metadata.name === undefined || given.metadata.name === '';
     // Mutating admission sees only generateName, not the generated name.
@@ -85,7 +85,7 @@ export class RestStore {
     if (generated) object = withMeta(object, { name: object.metadata.name ?? name });
     const hooks = this.hooks.get(declaration.storagePrefix);
     if (hooks?.authorize !== undefined) yield* hooks.authorize(request, target, object, undefined);
-    object = (declaration.prepareForCreate?.(object) ?? object) as StoredObject;
+    object = (declaration.prepareForCreate?.(object, (text) => request.warnings.push(text)) ?? object) as StoredObject;
     if (hooks?.prepare !== undefined) object = hooks.prepare(request, object);
     for (let attempt = 0; ; attempt++) {
       const errors = [
@@ -104,7 +104,10 @@ export class RestStore {
       if (request.dryRun) {
         const current = yield* this.storage.get(key);
         if (current !== undefined) throw alreadyExists(of, object.metadata.name, isTerminating(current));
-        return completed.object;
+        // Conversion fills in the defaults of the stored version.
+        return declaration.custom === undefined
+          ? fromStorageForm(target.resource, toStorageVersion(target.resource, completed.object))
+          : completed.object;
       }
       yield* convertVersions(target.resource, [completed.object], 'stored');
       const stored = toStorageVersion(target.resource, completed.object);

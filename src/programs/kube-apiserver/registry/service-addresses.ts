@@ -15,6 +15,7 @@ import { keyFor, type WatchCaches } from '../storage/watch-caches.ts';
 import type { Storage } from '../storage/storage.ts';
 import type { StoredObject, WatchCache } from '../storage/watch-cache.ts';
 import type { KindHooks } from './kind-hooks.ts';
+import { withoutFields } from '../../../api/kind.ts';
 
 interface Port extends Fields {
   readonly port: number;
@@ -64,7 +65,7 @@ export class ServiceAddresses implements KindHooks {
     const undos: Undo[] = [];
     const wasExternal = specOf(old)['type'] === 'ExternalName';
     const isExternal = specOf(service)['type'] === 'ExternalName';
-    let object = service;
+    let object = isExternal ? withoutTrafficPolicy(service) : service;
     if (!isExternal && !wasExternal && specOf(service)['clusterIP'] === undefined) {
       // An update that leaves the address out keeps it.
       object = withSpec(object, { clusterIP: specOf(old)['clusterIP'], clusterIPs: specOf(old)['clusterIPs'] });
@@ -100,7 +101,7 @@ export class ServiceAddresses implements KindHooks {
 
   private *assignAddress(service: StoredObject, dryRun: boolean, undos: Undo[]): Task<StoredObject> {
     const spec = specOf(service);
-    if (spec['type'] === 'ExternalName') return service;
+    if (spec['type'] === 'ExternalName') return withoutTrafficPolicy(service);
     const wanted = spec['clusterIP'] as string | undefined;
     if (wanted === 'None') return withSpec(service, { clusterIPs: ['None'], ...familiesOf(spec) });
     let address: string;
@@ -333,6 +334,12 @@ export class ServiceAddresses implements KindHooks {
     return encodeBase64Bytes(bytes);
   }
 }
+
+/** An ExternalName Service may name a policy, but loses it. */
+const withoutTrafficPolicy = (service: StoredObject): StoredObject => ({
+  ...service,
+  spec: withoutFields(specOf(service), 'internalTrafficPolicy'),
+});
 
 /** A headless Service without a selector, whose endpoints may use both IP families. */
 const isSelectorless = (spec: Fields): boolean =>

@@ -1,5 +1,7 @@
-// The metadata fields that only the server may set.
+// The metadata fields that only the server may set, or that it corrects.
 import type { StoredObject } from '../storage/watch-cache.ts';
+import { sameJson } from '../../../api/meta/equality.ts';
+import { withMeta, type ApiRequest } from './request.ts';
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 type Metadata = StoredObject['metadata'] & { readonly selfLink?: string };
@@ -37,4 +39,19 @@ export function keepSystemFields(given: StoredObject, existing: StoredObject, ke
   else if (keepGeneration && metadata.generation !== undefined) delete metadata.generation;
   for (const field of trailingFields) if (old[field] !== undefined) (metadata as Record<string, unknown>)[field] = old[field];
   return { ...given, metadata };
+}
+
+/** Drops the owner references that repeat an earlier one, with a warning. */
+export function withoutDuplicateOwners(object: StoredObject, request: ApiRequest): StoredObject {
+  const owners = object.metadata.ownerReferences;
+  if (owners === undefined || owners.length < 2) return object;
+  const isRepeated = owners.map((owner, index) => owners.findIndex((each) => each.uid === owner.uid && sameJson(each, owner)) < index);
+  const uids = owners.filter((_, index) => isRepeated[index]).map(({ uid }) => uid);
+  if (uids.length === 0) return object;
+  request.warnings.push(
+    `.metadata.ownerReferences contains duplicate entries${request.info.verb === 'patch' ? ' after mutating admission happens' : ''}; ` +
+      'API server dedups owner references in 1.20+, and may reject such requests as early as 1.24; please fix your requests; ' +
+      `duplicate UID(s) observed: ${uids.join(', ')}`,
+  );
+  return withMeta(object, { ownerReferences: owners.filter((_, index) => !isRepeated[index]) });
 }

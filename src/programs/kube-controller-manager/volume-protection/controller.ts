@@ -1,5 +1,5 @@
-// Removes the StorageObjectInUseProtection finalizers from deleted claims and volumes once they are unused.
-import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../../api/generated/core-v1.ts';
+// Removes the StorageObjectInUseProtection finalizers from deleted claims, volumes and attributes classes once they are unused.
+import type { PersistentVolume, PersistentVolumeClaim, PersistentVolumeClaimStatus, Pod } from '../../../api/generated/core-v1.ts';
 import type { ApiObject } from '../../../api/meta/object.ts';
 import { isConflict, isNotFound } from '../../../client/api-error.ts';
 import type { ApiClient, ResourceRef } from '../../../client/contract.ts';
@@ -50,6 +50,41 @@ export function startVolumeProtection(context: ControllerContext): void {
     yield* release(client, refs.volumes, { ...volume, apiVersion: 'v1', kind: 'PersistentVolume' }, 'kubernetes.io/pv-protection');
   }
   context.start({ name, queue, workers: 1, watches: [volumes], reconcile });
+}
+
+/** Few clusters have a VolumeAttributesClass, so the controller starts with the first one. The garbage collector watches them anyway. */
+export function startAttributesClassProtection(context: ControllerContext): void {
+  let enqueue: ((name: string) => void) | undefined;
+  context.informer(refs.volumeAttributesClasses).onChange(({ object }) => {
+    enqueue ??= protectAttributesClasses(context);
+    enqueue(object.metadata.name);
+  });
+}
+
+function classesOf({ spec, status }: PersistentVolumeClaim | PersistentVolume): readonly (string | undefined)[] {
+  const { currentVolumeAttributesClassName: current, modifyVolumeStatus } = (status ?? {}) as PersistentVolumeClaimStatus;
+  return [spec.volumeAttributesClassName, current, modifyVolumeStatus?.targetVolumeAttributesClassName];
+}
+
+/** A class is in use as long as a claim or a volume names it. */
+function protectAttributesClasses(context: ControllerContext): (name: string) => void {
+  const client = context.client('volumeattributesclass-protection-controller');
+  const classes = context.informer(refs.volumeAttributesClasses);
+  const users = [refs.claims, refs.volumes].map((ref) => context.informer<PersistentVolumeClaim | PersistentVolume>(ref));
+  const queue = context.queue('vacprotection');
+  for (const informer of users)
+    informer.onChange(({ object, old }) => {
+      for (const name of classesOf(old ?? object)) if (name) queue.add(name);
+    });
+  function* reconcile(key: string): Task<void> {
+    const found = classes.get(key);
+    if (found?.metadata.deletionTimestamp === undefined) return;
+    if (users.some((informer) => informer.list().some((user) => classesOf(user).includes(key)))) return;
+    const whole = { ...found, apiVersion: 'storage.k8s.io/v1', kind: 'VolumeAttributesClass' };
+    yield* release(client, refs.volumeAttributesClasses, whole, 'kubernetes.io/vac-protection');
+  }
+  context.start({ name: 'volumeattributesclass-protection', queue, workers: 1, watches: [classes, ...users], reconcile });
+  return (name) => queue.add(name);
 }
 
 function* release(client: ApiClient, ref: ResourceRef, object: ApiObject, finalizer: string): Task<void> {
