@@ -45,8 +45,7 @@ function validateSpec(errors: FieldErrors, spec: PolicySpec): void {
   spec.variables?.forEach(({ name, expression }, index) => {
     const at = `spec.variables[${index}]`;
     if ((name ?? '').trim() === '') errors.push(required(`${at}.name`, 'name is not specified'));
-    else if (!/^[_a-zA-Z][_a-zA-Z0-9]*$/.test(name as string))
-      errors.push(invalid(`${at}.name`, name, 'name is not a valid CEL identifier'));
+    else if (!/^[_a-zA-Z][_a-zA-Z0-9]*$/.test(name as string)) errors.push(invalid(`${at}.name`, name, 'must be a valid CEL identifier'));
     if ((expression ?? '').trim() === '') errors.push(required(`${at}.expression`, 'expression is not specified'));
   });
 }

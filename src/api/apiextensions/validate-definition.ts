@@ -25,7 +25,7 @@ export function validateDefinition(definition: CustomResourceDefinition, warn?: 
   const errors: FieldErrors = [];
   for (const { schema } of definition.spec.versions ?? []) adviseFormats(schema?.openAPIV3Schema, warn);
   const { spec, metadata } = definition;
-  if (metadata.name !== `${spec.names?.plural ?? ''}.${spec.group ?? ''}`)
+  if (metadata.name && metadata.name !== `${spec.names?.plural ?? ''}.${spec.group ?? ''}`)
     errors.push(invalid('metadata.name', metadata.name, 'must be spec.names.plural+"."+spec.group'));
   validateSpec(spec, undefined, errors);
   validateStored(definition, errors);

@@ -9,7 +9,7 @@ import { checkOneOf, invalid, required, type FieldErrors } from '../validation/f
 function validate({ metadata, spec = {} }: Unvalidated<APIService>): FieldErrors {
   const errors: FieldErrors = [];
   const { group = '', version = '', service } = spec;
-  if (metadata.name !== `${version}.${group}`)
+  if (metadata.name && metadata.name !== `${version}.${group}`)
     errors.push(
       invalid('metadata.name', metadata.name, `must be \`spec.version+"."+spec.group\`: ${JSON.stringify(`${version}.${group}`)}`),
     );

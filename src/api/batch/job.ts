@@ -91,7 +91,7 @@ export function validateJobSpec(errors: FieldErrors, spec: JobSpec, field: strin
   checkOneOf(errors, spec.completionMode, `${field}.completionMode`, ['NonIndexed', 'Indexed']);
   const isIndexed = spec.completionMode === 'Indexed';
   if (isIndexed) validateIndexLimits(errors, spec, field);
-  else
+  else if ((spec.completionMode ?? 'NonIndexed') === 'NonIndexed')
     for (const name of ['backoffLimitPerIndex', 'maxFailedIndexes'] as const)
       if (spec[name] !== undefined) errors.push(invalid(`${field}.${name}`, spec[name], 'requires indexed completion mode'));
   validateFailurePolicy(errors, spec, `${field}.podFailurePolicy`);

@@ -65,7 +65,7 @@ function validateSignerName(errors: FieldErrors, signerName: string): void {
   const segments = signerName.split('/');
   const [domain = '', path = ''] = segments;
   if (segments.length !== 2) {
-    errors.push(invalid(field, signerName, 'must be a fully qualified domain and path of the form "example.com/signer-name"'));
+    errors.push(invalid(field, signerName, "must be a fully qualified domain and path of the form 'example.com/signer-name'"));
     return;
   }
   const labels = domain.split('.');

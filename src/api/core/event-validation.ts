@@ -69,7 +69,7 @@ const immutableFields = {
 
 /** Through events.k8s.io, only the metadata and the series of an Event may change. */
 export function validateEventUpdate(next: EventsEvent, old: EventsEvent): FieldErrors {
-  const errors: FieldErrors = [];
+  const errors = validateReport(next, next.metadata.namespace, Boolean(next.eventTime), 'reportingController');
   if (!sameJson(next.series, old.series)) validateSeries(errors, next);
   for (const [name, field] of [
     ['regarding', 'involvedObject'],

@@ -25,7 +25,9 @@ const structTexts: Readonly<Record<string, string>> = {
     'GitRepo*Any Secret*SecretVolume NFS/nfs*NFS ISCSI/iscsi*Any Glusterfs*Any PersistentVolumeClaim*Claim RBD/rbd*Any ' +
     'Quobyte*Any FlexVolume*Any Cinder*Any CephFS/cephfs*Any Flocker*Any DownwardAPI*DownwardVolume FC/fc*Any ' +
     'AzureFile*Any ConfigMap*ConfigMapVolume VsphereVolume*Any AzureDisk*Any PhotonPersistentDisk*Any Projected*Projected ' +
-    'PortworxVolume*Any ScaleIO*Any StorageOS/storageos*Any CSI/csi*CSI Ephemeral*Any Image*ImageVolume',
+    'PortworxVolume*Any ScaleIO*Any StorageOS/storageos*Any CSI/csi*CSI Ephemeral*Ephemeral Image*ImageVolume',
+  Ephemeral: 'VolumeClaimTemplate*ClaimTemplate',
+  ClaimTemplate: 'Spec=PersistentVolumeClaimSpec',
   HostPath: 'Path:s Type:p',
   EmptyDir: 'Medium:s SizeLimit:p',
   SecretVolume: 'SecretName:s Items[KeyToPath DefaultMode:p Optional:p',
@@ -79,18 +81,25 @@ const structTexts: Readonly<Record<string, string>> = {
   Handler: 'Exec*Exec HTTPGet/httpGet*HTTPGet TCPSocket/tcpSocket*TCPSocket Sleep*Sleep',
   Sleep: 'Seconds:n',
   SecurityContext:
-    'Capabilities*Capabilities Privileged:p SELinuxOptions/seLinuxOptions*Any WindowsOptions*Any RunAsUser:p RunAsGroup:p ' +
+    'Capabilities*Capabilities Privileged:p SELinuxOptions/seLinuxOptions*SELinux WindowsOptions*Windows RunAsUser:p RunAsGroup:p ' +
     'RunAsNonRoot:p ReadOnlyRootFilesystem:p AllowPrivilegeEscalation:p ProcMount:p SeccompProfile*Profile AppArmorProfile*Profile',
   Capabilities: 'Add:l Drop:l',
   Profile: 'Type:s LocalhostProfile:p',
   PodSecurityContext:
     'HostNetwork:h HostPID/hostPID:h HostIPC/hostIPC:h ShareProcessNamespace:h HostUsers:h ' +
-    'SELinuxOptions/seLinuxOptions*Any WindowsOptions*Any RunAsUser:p RunAsGroup:p RunAsNonRoot:p ' +
+    'SELinuxOptions/seLinuxOptions*SELinux WindowsOptions*Windows RunAsUser:p RunAsGroup:p RunAsNonRoot:p ' +
     'SupplementalGroups:l SupplementalGroupsPolicy:p FSGroup/fsGroup:p FSGroupChangePolicy/fsGroupChangePolicy:p ' +
     'Sysctls[Sysctl SeccompProfile*Profile AppArmorProfile*Profile SELinuxChangePolicy/seLinuxChangePolicy:p',
   Sysctl: 'Name:s Value:s',
   LocalObjectReference: 'Name:s',
-  Affinity: 'NodeAffinity*Any PodAffinity*Any PodAntiAffinity*Any',
+  Affinity: 'NodeAffinity*NodeAffinity PodAffinity*PodAffinity PodAntiAffinity*PodAffinity',
+  NodeAffinity: 'RequiredDuringSchedulingIgnoredDuringExecution*NodeSelector PreferredDuringSchedulingIgnoredDuringExecution[NodeWish',
+  NodeWish: 'Weight:n Preference=NodeSelectorTerm',
+  PodAffinity: 'RequiredDuringSchedulingIgnoredDuringExecution[PodTerm PreferredDuringSchedulingIgnoredDuringExecution[PodWish',
+  PodWish: 'Weight:n PodAffinityTerm=PodTerm',
+  PodTerm: 'LabelSelector*LabelSelector Namespaces:l TopologyKey:s NamespaceSelector*LabelSelector MatchLabelKeys:l MismatchLabelKeys:l',
+  SELinux: 'User:s Role:s Type:s Level:s',
+  Windows: 'GMSACredentialSpecName/gmsaCredentialSpecName:p GMSACredentialSpec/gmsaCredentialSpec:p RunAsUserName:p HostProcess:p',
   Toleration: 'Key:s Operator:s Value:s Effect:s TolerationSeconds:p',
   HostAlias: 'IP/ip:s Hostnames:l',
   PodDNSConfig: 'Nameservers:l Searches:l Options[DnsOption',
@@ -134,6 +143,16 @@ const structTexts: Readonly<Record<string, string>> = {
   PartitionedUpdate: 'Partition:n MaxUnavailable:p',
   ObjectReference: 'Kind:s Namespace:s Name:s UID/uid:s APIVersion/apiVersion:s ResourceVersion:s FieldPath:s',
   CSINodeDriver: 'Name:s NodeID:s TopologyKeys:l Allocatable*Any',
+  VolumeAttachmentSpec: 'Attacher:s Source=AttachmentSource NodeName:s',
+  AttachmentSource: 'PersistentVolumeName:p InlineVolumeSpec*Any',
+  ScopeSelector: 'MatchExpressions[ScopeRequirement',
+  ScopeRequirement: 'ScopeName:s Operator:s Values:l',
+  ResourceClaimTemplateSpec: 'Spec=ResourceClaimSpec',
+  ResourceClaimSpec: 'Devices=DeviceClaim',
+  DeviceClaim: 'Requests[DeviceRequest Constraints[DeviceConstraint Config[Any',
+  DeviceRequest: 'Name:s Exactly*ExactRequest FirstAvailable[Any',
+  ExactRequest: 'DeviceClassName:s Selectors[Any AllocationMode:s Count:n AdminAccess:p Tolerations[Any Capacity*Any',
+  DeviceConstraint: 'Requests:l MatchAttribute:p DistinctAttribute:p',
   ParentReference: 'Group:s Resource:s Namespace:s Name:s',
 };
 

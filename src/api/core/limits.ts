@@ -8,6 +8,7 @@ import { compareQuantity, formatQuantity, quantityOf, type Quantity } from '../m
 import { age } from '../printing/cells.ts';
 import { checkText, duplicate, forbidden, invalid, required, type FieldErrors } from '../validation/field-error.ts';
 import { checkAmount, checkContainerResourceName, checkResourceName, isQuotaResource } from './resource-validation.ts';
+import { invalidGoStruct } from './go-dump.ts';
 
 type Amounts = Readonly<Record<string, string>>;
 
@@ -181,9 +182,13 @@ const fitsScope = (scope: string, resource: string): boolean =>
     ? /^(persistentvolumeclaims|requests.storage)$/.test(resource)
     : resource === 'pods' || (scope !== 'BestEffort' && /^((limits|requests)\.)?(cpu|memory)$/.test(resource));
 
-function checkScope(errors: FieldErrors, scope: string, names: readonly string[], field: string, whole: string, value: unknown): void {
+function checkScope(errors: FieldErrors, scope: string, names: readonly string[], field: string, whole: string, value: object): void {
+  const unfit = 'unsupported scope applied to resource';
   if (!quotaScopes.includes(scope)) errors.push(invalid(field, field === whole ? value : scope, 'unsupported scope'));
-  else for (const name of names) if (!fitsScope(scope, name)) errors.push(invalid(whole, value, 'unsupported scope applied to resource'));
+  else
+    for (const name of names)
+      if (!fitsScope(scope, name))
+        errors.push(Array.isArray(value) ? invalid(whole, value, unfit) : invalidGoStruct(whole, 'ScopeSelector', value, unfit));
 }
 
 function checkPairs(errors: FieldErrors, given: readonly string[], scopes: readonly string[], field: string): void {

@@ -122,7 +122,6 @@ function validateClaimUpdate(next: PersistentVolumeClaim, old: PersistentVolumeC
     );
   }
   if (
-    size !== undefined &&
     had !== undefined &&
     compareQuantity(quantityOf(size), quantityOf(had)) < 0 &&
     compareQuantity(quantityOf(size), quantityOf(old.status?.capacity?.['storage'])) <= 0

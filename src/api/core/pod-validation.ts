@@ -187,6 +187,11 @@ function checkOwnUsers(errors: FieldErrors, spec: PodSpec, field: string): void 
     if (on === true) errors.push(forbidden(`${field}.${name}`, 'when `pod.Spec.HostUsers` is false'));
 }
 
+export function checkPreemptionPolicy(errors: FieldErrors, policy: string | undefined, field: string): void {
+  if (policy === '') errors.push(required(field));
+  else checkOneOf(errors, policy, field, ['PreemptLowerPriority', 'Never']);
+}
+
 /** `isPod`: not within a template. */
 function validatePodSpec(errors: FieldErrors, spec: PodSpec, field: string, isPod = false): void {
   const pod: PodFacts = { volumes: validateVolumes(errors, spec.volumes, `${field}.volumes`), spec };
@@ -219,7 +224,7 @@ function validatePodSpec(errors: FieldErrors, spec: PodSpec, field: string, isPo
   });
   if (spec.priorityClassName) checkText(errors, spec.priorityClassName, `${field}.priorityClassName`, isDns1123Subdomain);
   if (spec.runtimeClassName !== undefined) checkText(errors, spec.runtimeClassName, `${field}.runtimeClassName`, isDns1123Subdomain);
-  checkOneOf(errors, spec.preemptionPolicy, `${field}.preemptionPolicy`, ['PreemptLowerPriority', 'Never']);
+  checkPreemptionPolicy(errors, spec.preemptionPolicy, `${field}.preemptionPolicy`);
   if (spec.overhead !== undefined) validateResources(errors, { limits: spec.overhead }, `${field}.overhead`, spec);
   if (spec.os !== undefined) validateOs(errors, spec, field);
 }
@@ -246,7 +251,7 @@ function validateOs(errors: FieldErrors, spec: PodSpec, field: string): void {
         if (spec[part] !== undefined) errors.push(forbidden(`${field}.${part}`, detail));
     for (const list of ['initContainers', 'containers'] as const)
       spec[list]?.forEach((each, index) => check(each.securityContext, `${field}.${list}[${index}]`));
-  } else errors.push(name ? notSupported(`${field}.os`, name, ['linux', 'windows']) : required(`${field}.os.name`, 'cannot be empty'));
+  } else errors.push(name ? notSupported(`${field}.os`, name, ['linux', 'windows']) : required(`${field}.os.name`));
 }
 
 /** Validates the annotations that Kubernetes itself reads. */
@@ -277,6 +282,12 @@ export function validatePodAnnotations(
 export function validatePod(errors: FieldErrors, { metadata, spec }: Pod): void {
   validatePodAnnotations(errors, metadata.annotations, spec, 'metadata.annotations');
   validatePodSpec(errors, spec, 'spec', true);
+  spec.volumes?.forEach(({ name, ephemeral }, index) => {
+    if (ephemeral === undefined || !metadata.name || isDns1123Label(name ?? '').length > 0) return;
+    const claim = `${metadata.name}-${name}`;
+    for (const problem of isDns1123Subdomain(claim))
+      errors.push(invalid(`spec.volumes[${index}].name`, name, `PVC name "${claim}": ${problem}`));
+  });
   if (!spec.serviceAccountName) {
     spec.volumes?.forEach((volume, index) =>
       volume.projected?.sources?.forEach((source, at) => {

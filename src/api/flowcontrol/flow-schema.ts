@@ -4,11 +4,12 @@ import type { Subject, ResourcePolicyRule, FlowSchema } from '../generated/flowc
 import { columns, declareKind, fill, mapField } from '../kind.ts';
 import type { Unvalidated } from '../meta/object.ts';
 import { age, none } from '../printing/cells.ts';
-import { checkOneOf, checkText, forbidden, invalid, notSupported, required, type FieldErrors } from '../validation/field-error.ts';
+import { checkText, forbidden, invalid, notSupported, required, type FieldErrors } from '../validation/field-error.ts';
 import { conditionTypes } from '../validation/status.ts';
 import { isDns1123Label, isDns1123Subdomain } from '../meta/names.ts';
 
 const maxPrecedence = 10_000;
+const distinguishers = ['ByNamespace', 'ByUser'];
 const verbs = ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'proxy', 'update', 'watch'];
 
 /** As pkg/apis/flowcontrol/validation. */
@@ -19,8 +20,9 @@ function validate({ metadata, spec = {} }: Unvalidated<FlowSchema>): readonly Fi
   if (precedence > maxPrecedence) errors.push(invalid('spec.matchingPrecedence', precedence, `must not be greater than ${maxPrecedence}`));
   if (precedence === 1 && metadata.name !== 'exempt')
     errors.push(invalid('spec.matchingPrecedence', precedence, "only the schema named 'exempt' may have matchingPrecedence 1"));
-  if (spec.distinguisherMethod !== undefined)
-    checkOneOf(errors, spec.distinguisherMethod.type ?? '', 'spec.distinguisherMethod.type', ['ByNamespace', 'ByUser']);
+  const { type = '' } = spec.distinguisherMethod ?? {};
+  if (spec.distinguisherMethod !== undefined && !distinguishers.includes(type))
+    errors.push(notSupported('spec.distinguisherMethod.type', { Type: type }, distinguishers));
   if (!spec.priorityLevelConfiguration?.name)
     errors.push(required('spec.priorityLevelConfiguration.name', 'must reference a priority level'));
   else checkText(errors, spec.priorityLevelConfiguration.name, 'spec.priorityLevelConfiguration.name', isDns1123Subdomain);

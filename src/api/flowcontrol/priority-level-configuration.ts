@@ -3,7 +3,7 @@ import type { FieldError } from '../contract.ts';
 import type { PriorityLevelConfiguration } from '../generated/flowcontrol-v1.ts';
 import { columns, declareKind, fill, mapField } from '../kind.ts';
 import { age, none } from '../printing/cells.ts';
-import { checkNonNegative, forbidden, invalid, notSupported, required, type FieldErrors } from '../validation/field-error.ts';
+import { forbidden, invalid, notSupported, required, type FieldErrors } from '../validation/field-error.ts';
 import { conditionTypes } from '../validation/status.ts';
 
 interface Queuing {
@@ -33,7 +33,8 @@ function validate({ metadata, spec }: PriorityLevelConfiguration): readonly Fiel
     ['spec.limited', limited],
     ['spec.exempt', exempt],
   ] as const) {
-    checkNonNegative(errors, part?.nominalConcurrencyShares, `${at}.nominalConcurrencyShares`);
+    const shares = part?.nominalConcurrencyShares ?? 0;
+    if (shares < 0) errors.push(invalid(`${at}.nominalConcurrencyShares`, shares, 'must be a non-negative integer'));
     const percent = part?.lendablePercent;
     if (percent !== undefined && (percent < 0 || percent > 100))
       errors.push(invalid(`${at}.lendablePercent`, percent, 'must be between 0 and 100, inclusive'));
@@ -44,7 +45,8 @@ function validate({ metadata, spec }: PriorityLevelConfiguration): readonly Fiel
 function validateLimited(errors: FieldErrors, limited: NonNullable<NonNullable<PriorityLevelConfiguration['spec']>['limited']>): void {
   const at = 'spec.limited.limitResponse';
   const { type = '', queuing } = limited.limitResponse ?? {};
-  checkNonNegative(errors, limited.borrowingLimitPercent, 'spec.limited.borrowingLimitPercent');
+  const { borrowingLimitPercent: percent = 0 } = limited;
+  if (percent < 0) errors.push(invalid('spec.limited.borrowingLimitPercent', percent, 'if specified, must be a non-negative integer'));
   if (type === 'Reject') {
     if (queuing !== undefined) errors.push(forbidden(`${at}.queuing`, 'must be nil if limited.limitResponse.type is not Limited'));
   } else if (type === 'Queue') {

@@ -67,15 +67,20 @@ export const ipAddressKind = declareKind<IPAddress>({
   validate: (address) => {
     const errors: FieldErrors = [];
     const ip = parseIp(address.metadata.name);
-    if (ip === undefined)
+    if (ip === undefined && address.metadata.name)
       errors.push(invalid('metadata.name', address.metadata.name, 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)'));
-    else if (formatIp(ip) !== address.metadata.name)
+    else if (ip !== undefined && formatIp(ip) !== address.metadata.name)
       errors.push(invalid('metadata.name', address.metadata.name, `must be in canonical form ("${formatIp(ip)}")`));
     validateParent(errors, address);
     return errors;
   },
-  validateUpdate: ({ spec }, old) =>
-    sameJson(spec, old.spec) ? [] : [invalidGoStruct('spec.parentRef', 'ParentReference', spec?.parentRef, 'field is immutable')],
+  validateUpdate: (next, old) => {
+    const errors: FieldErrors = [];
+    validateParent(errors, next);
+    if (!sameJson(next.spec, old.spec))
+      errors.push(invalidGoStruct('spec.parentRef', 'ParentReference', next.spec?.parentRef, 'field is immutable'));
+    return errors;
+  },
   columns: columns('Name ParentRef'),
   row: (address) => {
     const ref = address.spec?.parentRef;

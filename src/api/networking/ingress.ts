@@ -149,7 +149,7 @@ export const ingressClassKind = declareKind<IngressClass>({
   validate: validateClass,
   validateUpdate: (next, old) => {
     const errors: FieldErrors = [];
-    immutableField(errors, next.spec?.controller, old.spec?.controller, 'spec.controller');
+    immutableField(errors, next.spec?.controller ?? '', old.spec?.controller ?? '', 'spec.controller');
     return [...errors, ...validateClass(next)];
   },
   columns: columns('Name Controller Parameters Age'),

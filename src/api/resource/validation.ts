@@ -28,6 +28,7 @@ import { immutableField } from '../validation/metadata.ts';
 import { alternativesOf, maxAlternatives, maxConsumers, maxDevicesPerClaim } from './claims.ts';
 import { invalidGoStruct } from '../core/go-dump.ts';
 import { checkDriver } from '../core/volume-validation.ts';
+import { sameJson } from '../meta/equality.ts';
 
 const maxDevicesPerSlice = 128;
 
@@ -151,11 +152,10 @@ export function validateDeviceClass({ spec }: DeviceClass): FieldErrors {
   return errors;
 }
 
-export function validateSameSpec(object: { readonly spec: unknown }, old: { readonly spec: unknown }): FieldErrors {
-  const errors: FieldErrors = [];
-  immutableField(errors, object.spec, old.spec, 'spec');
-  return errors;
-}
+export const validateSameSpec =
+  (struct: string) =>
+  ({ spec }: { readonly spec: object }, old: { readonly spec: object }): FieldErrors =>
+    sameJson(spec, old.spec) ? [] : [invalidGoStruct('spec', struct, spec, 'field is immutable')];
 
 export function validateClaimStatus({ metadata, spec, status }: ResourceClaim, old: ResourceClaim): FieldErrors {
   const errors: FieldErrors = [];

@@ -2,7 +2,8 @@
 import type { PriorityClass } from '../generated/scheduling-v1.ts';
 import { columns, declareKind, fill } from '../kind.ts';
 import { age } from '../printing/cells.ts';
-import { checkOneOf, forbidden, type FieldErrors } from '../validation/field-error.ts';
+import { forbidden, type FieldErrors } from '../validation/field-error.ts';
+import { checkPreemptionPolicy } from '../core/pod-validation.ts';
 
 const systemClasses = ['system-node-critical', 'system-cluster-critical'];
 
@@ -25,7 +26,7 @@ export const priorityClassKind = declareKind<PriorityClass>({
       errors.push(forbidden('metadata.name', `${rule}. error: ${name} is not a known system priority class`));
     } else if (!isSystem && (priority.value ?? 0) > 1_000_000_000)
       errors.push(forbidden('value', 'maximum allowed value of a user defined priority is 1000000000'));
-    checkOneOf(errors, priority.preemptionPolicy, 'preemptionPolicy', ['Never', 'PreemptLowerPriority']);
+    checkPreemptionPolicy(errors, priority.preemptionPolicy, 'preemptionPolicy');
     return errors;
   },
   validateUpdate: (next, old) => {

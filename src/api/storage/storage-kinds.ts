@@ -14,6 +14,7 @@ import { columns, declareKind, fill } from '../kind.ts';
 import { age, unset } from '../printing/cells.ts';
 import { forbidden, invalid, required, tooLong, type FieldErrors } from '../validation/field-error.ts';
 import { validateAttributesClass, validateCapacity, validateCsiNode, validateDriver, validateStorageClass } from './validation.ts';
+import { invalidGoStruct } from '../core/go-dump.ts';
 
 const group = 'storage.k8s.io';
 
@@ -131,7 +132,7 @@ export const volumeAttachmentKind = declareKind<VolumeAttachment>({
   validate: validateAttachment,
   validateUpdate: (next, old) => {
     const errors = validateAttachment(next);
-    if (!sameJson(next.spec, old.spec)) errors.push(invalid('spec', next.spec, 'field is immutable'));
+    if (!sameJson(next.spec, old.spec)) errors.push(invalidGoStruct('spec', 'VolumeAttachmentSpec', next.spec, 'field is immutable'));
     return errors;
   },
   columns: columns('Name Attacher PV Node Attached? Age'),

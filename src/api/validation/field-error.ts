@@ -59,12 +59,10 @@ function sortKeys(value: Json): Json {
   if (Array.isArray(value)) return (value as readonly Json[]).map(sortKeys);
   if (typeof value !== 'object' || value === null) return value;
   const record = value as { readonly [key: string]: Json };
-  return Object.fromEntries(
-    Object.keys(record)
-      .filter((key) => record[key] !== undefined)
-      .sort()
-      .map((key) => [key, sortKeys(record[key] as Json)]),
-  );
+  // A label selector is a struct, whose fields keep their order.
+  const keys =
+    Array.isArray(record['matchExpressions']) && 'matchLabels' in record ? ['matchLabels', 'matchExpressions'] : Object.keys(record).sort();
+  return Object.fromEntries(keys.filter((key) => record[key] !== undefined).map((key) => [key, sortKeys(record[key] as Json)]));
 }
 
 /** An Invalid error that prints `value` as a Go struct, keeping its field names and order. */
