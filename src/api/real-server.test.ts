@@ -28,6 +28,14 @@ const event = {
   reportingController: 'a',
   reportingInstance: 'a-1',
 };
+const windows = (windowsOptions: object): Parts => pod({ securityContext: { windowsOptions } });
+const windowsField = 'spec.containers[0].securityContext.windowsOptions';
+const flow = (serviceAccount: object): Parts => ({
+  spec: {
+    priorityLevelConfiguration: { name: 'a' },
+    rules: [{ subjects: [{ kind: 'ServiceAccount', serviceAccount }], nonResourceRules: [{ verbs: ['*'], nonResourceURLs: ['*'] }] }],
+  },
+});
 const pem = (type: string): string => encodeBase64(`-----BEGIN ${type}-----\nYQ==\n-----END ${type}-----\n`);
 
 describe('a new object', () => {
@@ -85,6 +93,47 @@ describe('a new object', () => {
       { metadata: { name: '10.0.0.1' }, spec: { parentRef: { resource: 'services' } } },
       'spec.parentRef.name: Required value',
     ],
+    ['v1 Pod', windows({ runAsUserName: 'NT AUTHORITY\\NETWORK SERVICE', gmsaCredentialSpecName: 'a' }), ''],
+    [
+      'v1 Pod',
+      windows({ runAsUserName: 'a\\' }),
+      `${windowsField}.runAsUserName: Invalid value: "a\\\\": runAsUserName's User cannot be empty`,
+    ],
+    [
+      'v1 Pod',
+      windows({ hostProcess: true }),
+      'spec.hostNetwork: Invalid value: false: hostNetwork must be true if pod contains any hostProcess containers',
+    ],
+    [
+      'batch/v1 Job',
+      { ...job({ template: template({}, { restartPolicy: 'Never' }) }), metadata: { name: 'a'.repeat(64) } },
+      Array(2)
+        .fill(`spec.template.labels: Invalid value: "${'a'.repeat(64)}": must be no more than 63 bytes`)
+        .join('\n'),
+    ],
+    ['v1 ConfigMap', { metadata: { generation: -1 } }, 'metadata.generation: Invalid value: -1: must be greater than or equal to 0'],
+    ['v1 LimitRange', { metadata: { name: '' } }, ''],
+    [
+      'node.k8s.io/v1 RuntimeClass',
+      { handler: 'a', scheduling: { tolerations: [{ key: 'a' }, { key: 'b' }, { key: 'a' }] } },
+      'scheduling.tolerations[2]: Duplicate value: {"Key":"a","Operator":"","Value":"","Effect":"","TolerationSeconds":null}',
+    ],
+    [
+      'flowcontrol.apiserver.k8s.io/v1 FlowSchema',
+      flow({ name: '*', namespace: 'a.b' }),
+      'spec.rules[0].subjects[0].serviceAccount.namespace: Invalid value: "a.b": must not contain dots',
+    ],
+    [
+      'resource.k8s.io/v1 ResourceClaim',
+      { spec: { devices: { constraints: [{ matchAttribute: `a.io/${'b'.repeat(33)}` }] } } },
+      'spec.devices.constraints[0].matchAttribute: Too long: may not be more than 32 bytes',
+    ],
+    [
+      'authorization.k8s.io/v1 SubjectAccessReview',
+      { metadata: { name: '' }, spec: { user: 'a', resourceAttributes: { labelSelector: {} } } },
+      'spec.resourceAttributes.labelSelector.requirements: Required value: ' +
+        'when spec.resourceAttributes.labelSelector is specified, requirements or rawSelector is required',
+    ],
   ])('%# is validated: %s', (type, parts, expected) => {
     expect(kindOf(type)?.validate(create(type, parts)).map(formatFieldError).join('\n')).toBe(expected);
   });
@@ -117,6 +166,13 @@ describe('a new object', () => {
       { spec: { versions: [{ schema: { openAPIV3Schema: { properties: { a: { type: 'string', format: 'colour' } } } } }] } },
       'unrecognized format "colour"',
     ],
+    ['storage.k8s.io/v1 CSIDriver', { spec: { tokenRequests: [{ audience: 'a' }], serviceAccountTokenInSecrets: false } }, ''],
+    [
+      'storage.k8s.io/v1 CSIDriver',
+      { spec: { tokenRequests: [{ audience: 'a' }] } },
+      'spec.serviceAccountTokenInSecrets is unset; if supported by this CSI driver, ' +
+        'set to true to prevent possible logging of tokens in volume attributes',
+    ],
   ])('%# gets its warnings: %s', (type, parts, expected) => {
     const object = create(type, parts);
     expect(computeWarnings(object.kind ?? '', object, undefined).join('\n')).toBe(expected);
@@ -134,15 +190,46 @@ describe('a new object', () => {
     ['apps/v1 StatefulSet', { spec: { ...workload, updateStrategy: { type: 'RollingUpdate' } } }, 'partition'],
     ['v1 PersistentVolumeClaim', { spec: { ...claim, dataSource: { kind: 'Backup', name: 'a' } } }, 'dataSource'],
     ['rbac.authorization.k8s.io/v1 RoleBinding', { subjects: [{ kind: 'ServiceAccount', name: 'a' }] }, 'namespace'],
+    ['coordination.k8s.io/v1 Lease', { spec: { strategy: 'OldestEmulationVersion' } }, 'strategy'],
+    ['v1 Node', { spec: { configSource: {} } }, 'configSource'],
   ])('%# %s is stored without a field', (type, parts, field) => {
     expect(JSON.stringify({ ...create(type, parts), metadata: {} })).not.toContain(field);
+  });
+
+  it.each<[string, Parts, object]>([
+    ['rbac.authorization.k8s.io/v1 Role', {}, { rules: null }],
+    ['apiregistration.k8s.io/v1 APIService', { spec: {} }, { status: { conditions: [{ status: 'True', reason: 'Local' }] } }],
+    [
+      'v1 Pod',
+      pod({ resources: { limits: { 'hugepages-2Mi': '2Mi' } } }, { resources: { limits: { cpu: '1' } } }),
+      { spec: { resources: { limits: { 'hugepages-2Mi': '2Mi' }, requests: { 'hugepages-2Mi': '2Mi' } } } },
+    ],
+  ])('%# %s is stored with more', (type, parts, more) => {
+    expect(create(type, parts)).toMatchObject(more);
   });
 });
 
 describe('an update', () => {
   const gated = (nodeSelector: object): Parts => pod({}, { schedulingGates: [{ name: 'a' }], nodeSelector });
   const indexed = (completions: number): Parts => job({ completionMode: 'Indexed', completions, parallelism: 2 });
+  const driver = (more: object): Parts => ({ spec: { drivers: [{ name: 'a', nodeID: 'a', ...more }] } });
+  const ranges = (...cidrs: string[]): Parts => ({ spec: { cidrs } });
   it.each<[string, Parts, Parts, string]>([
+    ['storage.k8s.io/v1 CSINode', driver({}), driver({ allocatable: { count: 2 } }), ''],
+    [
+      'storage.k8s.io/v1 CSINode',
+      driver({}),
+      driver({ nodeID: 'b' }),
+      'spec.drivers: Invalid value: {"Name":"a","NodeID":"b","TopologyKeys":null,"Allocatable":null}: field is immutable',
+    ],
+    ['networking.k8s.io/v1 ServiceCIDR', ranges('10.0.0.0/24'), ranges('10.0.0.0/24', 'fd00::/112'), ''],
+    [
+      'networking.k8s.io/v1 ServiceCIDR',
+      ranges('10.0.0.0/24'),
+      ranges('10.0.0.0/23'),
+      'spec.cidrs[0]: Invalid value: "10.0.0.0/23": field is immutable',
+    ],
+    ['v1 Node', {}, { spec: { externalID: 'a' } }, 'spec.externalID: Forbidden: may not be updated'],
     ['v1 Pod', gated({ a: 'b' }), gated({ a: 'b', c: 'd' }), ''],
     [
       'v1 Pod',

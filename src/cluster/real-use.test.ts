@@ -148,7 +148,32 @@ it('F15: references are validated', () => {
   const scaler = (kind: string): string =>
     apply(object('autoscaling/v2 HorizontalPodAutoscaler', 'a', `spec: {maxReplicas: 2, scaleTargetRef: {kind: ${kind}, name: a}}`));
   expect(scaler('Deployment')).toContain('spec.scaleTargetRef.apiVersion: Invalid value: "": apiVersion must specify API group');
+  expect(scaler('Deployment, apiVersion: a/b/c')).toContain('unexpected GroupVersion string: a/b/c');
   expect(scaler('ReplicationController')).toContain('created');
+});
+
+it('the server copies an AppArmor annotation into its field and drops a repeated owner, with warnings', () => {
+  const key = 'container.apparmor.security.beta.kubernetes.io/c';
+  const owner = '{apiVersion: x.io/v1, kind: K, name: a, uid: u}';
+  const metadata = `a, annotations: {${key}: localhost/mine}, ownerReferences: [${owner}, ${owner}]`;
+  const yaml = object('v1 Pod', metadata, 'spec: {containers: [{name: c, image: nginx}]}');
+  expect(warnings(yaml)).toEqual([
+    expect.stringMatching(/^\.metadata\.ownerReferences contains duplicate entries; .* observed: u$/),
+    `metadata.annotations[${key}]: deprecated since v1.30; use the "appArmorProfile" field instead`,
+  ]);
+  const stored = apply(yaml, `--dry-run=server -o jsonpath='{.metadata.ownerReferences[*].uid}|{..appArmorProfile.localhostProfile}'`);
+  expect(stored).toMatch(/^u\|mine/m);
+});
+
+it('a deleted VolumeAttributesClass stays until no claim names it', () => {
+  const size = 'accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}';
+  apply(object('storage.k8s.io/v1 VolumeAttributesClass', 'fast', 'driverName: a.io, parameters: {iops: "9"}'));
+  apply(object('v1 PersistentVolumeClaim', 'a', `spec: {${size}, storageClassName: none, volumeAttributesClassName: fast}`));
+  expect(sh('sleep 1; kubectl delete vac fast --wait=false; sleep 5; kubectl get vac fast -o yaml')).toContain(
+    '- kubernetes.io/vac-protection',
+  );
+  sh('kubectl delete pvc a');
+  until('kubectl get vac 2>&1', /No resources found/);
 });
 
 it('F16: the scheduler names the claim that is missing', () => {

@@ -1,6 +1,6 @@
 // Job: pods that run to their end, so many times.
 import type { Job, JobSpec } from '../generated/batch-v1.ts';
-import { columns, declareKind, fill, mapField, mapSame } from '../kind.ts';
+import { columns, declareKind, fill, mapField, mapSame, withoutFields } from '../kind.ts';
 import { sameJson } from '../meta/equality.ts';
 import { formatLabelSelector, matchesLabelSelector } from '../meta/labels.ts';
 import { humanDuration, parseTime } from '../meta/time.ts';
@@ -164,7 +164,7 @@ function jobStatus(job: Job): string {
   return 'Running';
 }
 
-export const jobKind = declareKind<Job>({
+const declared = declareKind<Job>({
   group: 'batch',
   kind: 'Job',
   resource: 'jobs',
@@ -216,3 +216,10 @@ export const jobKind = declareKind<Job>({
   },
   selectableFields: (job) => ({ 'status.successful': String(job.status?.succeeded ?? 0) }),
 });
+
+/** Upstream gives a Job the generated labels only after validation, so a name that is too long is refused as the template's label alone. */
+function withoutGeneratedLabels(job: Job): Job {
+  return sameJson(job.metadata.labels, generatedLabels(job)) ? { ...job, metadata: withoutFields(job.metadata, 'labels') } : job;
+}
+
+export const jobKind: typeof declared = { ...declared, validate: (job) => declared.validate(withoutGeneratedLabels(job)) };

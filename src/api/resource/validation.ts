@@ -55,8 +55,8 @@ function checkRequiredName(errors: FieldErrors, name: string | undefined, field:
 }
 
 function checkDriverName(errors: FieldErrors, name: string | undefined, field: string): void {
-  if (!name) return void errors.push(required(field));
-  checkDriver(errors, name, field);
+  if (!name) errors.push(required(field));
+  checkDriver(errors, name ?? '', field);
 }
 
 const identifierRule =
@@ -213,9 +213,11 @@ export function validateSlice({ spec }: ResourceSlice, old?: ResourceSlice): Fie
     checkNodeSelector(errors, device, at);
     for (const part of ['attributes', 'capacity'] as const)
       for (const key in device[part]) checkAttributeName(errors, key, `${at}.${part}[${key}]`);
-    for (const [key, attribute] of Object.entries(device.attributes ?? {}))
-      if (Object.keys(attribute ?? {}).length !== 1)
-        errors.push(invalid(`${at}.attributes[${key}]`, attribute, 'exactly one value must be specified'));
+    for (const [key, attribute] of Object.entries(device.attributes ?? {})) {
+      const [field, count] = [`${at}.attributes[${key}]`, Object.keys(attribute ?? {}).length];
+      if (count === 0) errors.push(required(field, 'exactly one value must be specified'));
+      if (count > 1) errors.push(invalid(field, attribute, 'exactly one value must be specified'));
+    }
   });
   return errors;
 }

@@ -15,7 +15,8 @@ export const priorityClassKind = declareKind<PriorityClass>({
   namespaced: false,
   storagePrefix: 'priorityclasses',
   definition: 'io.k8s.api.scheduling.v1.PriorityClass',
-  generation: true,
+  // Updates never count.
+  prepareForCreate: (priority) => ({ ...priority, metadata: { ...priority.metadata, generation: 1 } }),
   defaults: (priority) => fill(priority, { preemptionPolicy: 'PreemptLowerPriority', value: 0 }),
   validate: (priority) => {
     const errors: FieldErrors = [];

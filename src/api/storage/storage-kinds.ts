@@ -63,6 +63,9 @@ export const csiDriverKind = declareKind<CSIDriver>({
     });
     return spec === driver.spec ? driver : { ...driver, spec };
   },
+  // A new driver has no generation, but changes count.
+  prepareForUpdate: (next, old) =>
+    sameJson(next.spec, old.spec) ? next : { ...next, metadata: { ...next.metadata, generation: (old.metadata.generation ?? 0) + 1 } },
   validate: validateDriver,
   validateUpdate: validateDriver,
   columns: columns('Name AttachRequired? PodInfoOnMount? StorageCapacity? TokenRequests RequiresRepublish? Modes Age'),

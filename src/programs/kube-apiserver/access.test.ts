@@ -212,7 +212,7 @@ describe('certificate signing requests', () => {
     expect(create('b', { usages: ['x'] })).toContain('spec.usages[0]: Unsupported value: "x": supported values: "any", "cert sign"');
     expect(create('c', { signerName: 'me' })).toBe(
       'CertificateSigningRequest.certificates.k8s.io "c" is invalid: spec.signerName: Invalid value: ' +
-        '"me": must be a fully qualified domain and path of the form "example.com/signer-name"',
+        `"me": must be a fully qualified domain and path of the form 'example.com/signer-name'`,
     );
     expect(create('d', { expirationSeconds: 5 })).toBe(
       'CertificateSigningRequest.certificates.k8s.io "d" is invalid: spec.expirationSeconds: ' +

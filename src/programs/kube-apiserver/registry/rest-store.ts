@@ -17,7 +17,7 @@ import { decideDeletion, isDeletable, requireDeletable } from './deletion.ts';
 import { type KindHooks, createOnUpdate, returnsDeleted, isShortLived } from './kind-hooks.ts';
 import { sameValue, withMeta, type ApiRequest, type DeleteOptions } from './request.ts';
 import { computeWarnings } from '../../../api/warnings/warnings.ts';
-import { convertVersions, readStorageForm, fromStorageForm, toStorageVersion } from './storage-version.ts';
+import { asIfStored, convertVersions, fromStorageForm, readStorageForm, toStorageVersion } from './storage-version.ts';
 import { ownMetadata, withoutDuplicateOwners, withoutName } from './system-metadata.ts';
 import {
   findFailedPrecondition,
@@ -104,10 +104,7 @@ export class RestStore {
       if (request.dryRun) {
         const current = yield* this.storage.get(key);
         if (current !== undefined) throw alreadyExists(of, object.metadata.name, isTerminating(current));
-        // Conversion fills in the defaults of the stored version.
-        return declaration.custom === undefined
-          ? fromStorageForm(target.resource, toStorageVersion(target.resource, completed.object))
-          : completed.object;
+        return asIfStored(target.resource, completed.object);
       }
       yield* convertVersions(target.resource, [completed.object], 'stored');
       const stored = toStorageVersion(target.resource, completed.object);
@@ -259,7 +256,7 @@ export class RestStore {
       (hooks) => hooks.beforeUpdate?.(admitted, existing, request.dryRun),
       admitted,
     );
-    if (request.dryRun) return { outcome: 'done', object: next };
+    if (request.dryRun) return { outcome: 'done', object: asIfStored(resource, next) };
     if (isDeletable(next, resource.declaration.storagePrefix)) {
       const removed = yield* this.storage.remove(storageKey(target), current);
       if (!removed.ok) return { outcome: 'conflict', current: removed.current };

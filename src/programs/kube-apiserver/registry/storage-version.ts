@@ -15,3 +15,7 @@ export function* readStorageForm(resource: ServedResource, object: StoredObject)
 
 export const fromStorageForm = (resource: ServedResource, object: StoredObject): StoredObject => resource.fromStorage?.(object) ?? object;
 export const toStorageVersion = (resource: ServedResource, object: StoredObject): StoredObject => resource.toStorage?.(object) ?? object;
+
+/** The answer of a dry run. The conversion of a built-in kind fills in the defaults of its stored version. */
+export const asIfStored = (resource: ServedResource, object: StoredObject): StoredObject =>
+  resource.declaration.custom === undefined ? fromStorageForm(resource, toStorageVersion(resource, object)) : object;
