@@ -7,8 +7,8 @@ import { isQualifiedName } from '../meta/names.ts';
 import { compareQuantity, formatQuantity, quantityOf, type Quantity } from '../meta/quantity.ts';
 import { age } from '../printing/cells.ts';
 import { checkText, duplicate, forbidden, invalid, required, type FieldErrors } from '../validation/field-error.ts';
-import { immutableField } from '../validation/metadata.ts';
 import { checkAmount, checkContainerResourceName, checkResourceName, isQuotaResource } from './resource-validation.ts';
+import { invalidGoStruct } from './go-dump.ts';
 
 type Amounts = Readonly<Record<string, string>>;
 
@@ -114,6 +114,9 @@ export const limitRangeKind = declareKind<LimitRange>({
   storagePrefix: 'limitranges',
   definition: 'io.k8s.api.core.v1.LimitRange',
   defaults: (range) => mapField(range, 'spec', (spec) => mapField(spec, 'limits', (limits) => mapSame(limits, defaultItem))),
+  // Unlike every other kind, a LimitRange without a name gets a UUID.
+  prepareForCreate: (range) =>
+    range.metadata.name ? range : { ...range, metadata: { ...range.metadata, name: range.metadata.uid ?? '' } },
   validate: validateLimitRange,
   columns: [column('Name', 'string', 0, 'name'), column('Created At', 'date')],
   row: (range) => [range.metadata.name, range.metadata.creationTimestamp ?? null],
@@ -179,9 +182,13 @@ const fitsScope = (scope: string, resource: string): boolean =>
     ? /^(persistentvolumeclaims|requests.storage)$/.test(resource)
     : resource === 'pods' || (scope !== 'BestEffort' && /^((limits|requests)\.)?(cpu|memory)$/.test(resource));
 
-function checkScope(errors: FieldErrors, scope: string, names: readonly string[], field: string, whole: string, value: unknown): void {
+function checkScope(errors: FieldErrors, scope: string, names: readonly string[], field: string, whole: string, value: object): void {
+  const unfit = 'unsupported scope applied to resource';
   if (!quotaScopes.includes(scope)) errors.push(invalid(field, field === whole ? value : scope, 'unsupported scope'));
-  else for (const name of names) if (!fitsScope(scope, name)) errors.push(invalid(whole, value, 'unsupported scope applied to resource'));
+  else
+    for (const name of names)
+      if (!fitsScope(scope, name))
+        errors.push(Array.isArray(value) ? invalid(whole, value, unfit) : invalidGoStruct(whole, 'ScopeSelector', value, unfit));
 }
 
 function checkPairs(errors: FieldErrors, given: readonly string[], scopes: readonly string[], field: string): void {
@@ -216,7 +223,8 @@ export const resourceQuotaKind = declareKind<ResourceQuota>({
   },
   validateUpdate: (next, old) => {
     const errors = validateQuota(next);
-    immutableField(errors, next.spec.scopes ?? [], old.spec.scopes ?? [], 'spec.scopes');
+    const [scopes, before] = [next, old].map(({ spec }) => [...new Set(spec.scopes)].sort().join());
+    if (scopes !== before) errors.push(invalid('spec.scopes', next.spec.scopes, 'field is immutable'));
     return errors;
   },
   columns: columns('Name Request Limit Age'),

@@ -1,6 +1,6 @@
 // Node: a machine that runs pods.
 import type { Node } from '../generated/core-v1.ts';
-import { columns, declareKind, fill } from '../kind.ts';
+import { columns, declareKind, fill, mapField, withoutFields } from '../kind.ts';
 import { isQualifiedName, isValidLabelValue } from '../meta/names.ts';
 import { checkCidr } from '../networking/address-validation.ts';
 import { age, none, unknown } from '../printing/cells.ts';
@@ -74,6 +74,9 @@ function address(node: Node, type: string): string {
   return node.status?.addresses?.find((each) => each.type === type)?.address ?? none;
 }
 
+/** Dynamic kubelet configuration left in v1.24. */
+const withoutConfigSource = (node: Node): Node => mapField(node, 'spec', (spec) => withoutFields(spec, 'configSource'));
+
 export const nodeKind = declareKind<Node>({
   kind: 'Node',
   resource: 'nodes',
@@ -91,6 +94,8 @@ export const nodeKind = declareKind<Node>({
     if (podCIDR === '' && podCIDRs[0] !== undefined) return { ...node, spec: { ...node.spec, podCIDR: podCIDRs[0] } };
     return node.spec === undefined ? { ...node, spec: {} } : node;
   },
+  prepareForCreate: withoutConfigSource,
+  prepareForUpdate: withoutConfigSource,
   validate: validateNode,
   validateStatus: ({ status }) => (isObviouslyValid(status) ? [] : validateNodeStatus(status)),
   validateUpdate: (next, old) => {
@@ -101,6 +106,7 @@ export const nodeKind = declareKind<Node>({
       errors.push(forbidden('spec.podCIDRs', 'node updates may not change podCIDR except from "" to valid'));
     if (old.spec?.providerID && next.spec?.providerID !== old.spec.providerID)
       errors.push(forbidden('spec.providerID', 'node updates may not change providerID except from "" to valid'));
+    if (next.spec?.externalID !== old.spec?.externalID) errors.push(forbidden('spec.externalID', 'may not be updated'));
     return errors;
   },
   columns: columns('Name Status Roles Age Version', 'Internal-IP External-IP OS-Image Kernel-Version Container-Runtime'),

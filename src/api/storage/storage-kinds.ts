@@ -14,6 +14,7 @@ import { columns, declareKind, fill } from '../kind.ts';
 import { age, unset } from '../printing/cells.ts';
 import { forbidden, invalid, required, tooLong, type FieldErrors } from '../validation/field-error.ts';
 import { validateAttributesClass, validateCapacity, validateCsiNode, validateDriver, validateStorageClass } from './validation.ts';
+import { invalidGoStruct } from '../core/go-dump.ts';
 
 const group = 'storage.k8s.io';
 
@@ -62,6 +63,9 @@ export const csiDriverKind = declareKind<CSIDriver>({
     });
     return spec === driver.spec ? driver : { ...driver, spec };
   },
+  // A new driver has no generation, but changes count.
+  prepareForUpdate: (next, old) =>
+    sameJson(next.spec, old.spec) ? next : { ...next, metadata: { ...next.metadata, generation: (old.metadata.generation ?? 0) + 1 } },
   validate: validateDriver,
   validateUpdate: validateDriver,
   columns: columns('Name AttachRequired? PodInfoOnMount? StorageCapacity? TokenRequests RequiresRepublish? Modes Age'),
@@ -85,6 +89,7 @@ export const csiNodeKind = declareKind<CSINode>({
   storagePrefix: 'csinodes',
   definition: 'io.k8s.api.storage.v1.CSINode',
   validate: validateCsiNode,
+  validateUpdate: validateCsiNode,
   columns: columns('Name Drivers# Age'),
   row: (node, nowMs) => [node.metadata.name, (node.spec?.drivers ?? []).length, age(node, nowMs)],
 });
@@ -130,7 +135,7 @@ export const volumeAttachmentKind = declareKind<VolumeAttachment>({
   validate: validateAttachment,
   validateUpdate: (next, old) => {
     const errors = validateAttachment(next);
-    if (!sameJson(next.spec, old.spec)) errors.push(invalid('spec', next.spec, 'field is immutable'));
+    if (!sameJson(next.spec, old.spec)) errors.push(invalidGoStruct('spec', 'VolumeAttachmentSpec', next.spec, 'field is immutable'));
     return errors;
   },
   columns: columns('Name Attacher PV Node Attached? Age'),
