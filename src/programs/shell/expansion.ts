@@ -3,7 +3,8 @@ import type { Host } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
 import { evaluateArithmetic } from './arithmetic.ts';
 import { entriesOf, folderMarker, isFile, isFolder } from './files.ts';
-import { globToRegExp, hasPattern, matchPattern } from './glob.ts';
+import { globToRegExp, hasPattern, patternToRegExp } from './glob.ts';
+import { checkSize } from './limits.ts';
 import { parseScript } from './parse.ts';
 import type { Streams } from './streams.ts';
 import type { List, Word } from './syntax.ts';
@@ -28,13 +29,22 @@ interface Field {
   readonly literal: Set<number>;
 }
 
+/** A word's pointer and its final zero, which also count against Linux's limit for arguments. */
+const bytesPerWord = 9;
+
 export class Expansion {
   constructor(private readonly shell: ExpansionContext) {}
 
   /** The words of a command. Throws ExpansionError, as all that follows. */
   *words(words: readonly Word[], streams: Streams): Task<string[]> {
     const found: string[] = [];
-    for (const word of words) for (const braced of expandBraces(word)) found.push(...(yield* this.word(braced, streams)));
+    let size = 0;
+    for (const braced of words.flatMap((word) => expandBraces(word))) {
+      for (const field of yield* this.word(braced, streams)) {
+        checkSize((size += field.length + bytesPerWord));
+        found.push(field);
+      }
+    }
     return found;
   }
 
@@ -44,6 +54,7 @@ export class Expansion {
     for (const part of word) {
       const values = yield* this.part(part, streams);
       text += Array.isArray(values) ? values.join(' ') : values;
+      checkSize(text.length);
     }
     return word[0]?.type === 'text' && !word[0].quoted ? this.tilde(text) : text;
   }
@@ -200,8 +211,12 @@ export class Expansion {
         const slash = argument.indexOf('/');
         const pattern = slash < 0 ? argument : argument.slice(0, slash);
         const replacement = slash < 0 ? '' : argument.slice(slash + 1);
-        const source = globToRegExp(pattern).source.slice(1, -1).replaceAll('[^/]', '[\\s\\S]');
-        return (value ?? '').replace(new RegExp(source, operator === '//' ? 'g' : ''), () => replacement);
+        const source = patternToRegExp(pattern).source.slice(1, -1);
+        let added = 0;
+        return (value ?? '').replace(new RegExp(source, operator === '//' ? 'g' : ''), () => {
+          checkSize((added += replacement.length));
+          return replacement;
+        });
       }
     }
     if (value === undefined && this.shell.options.has('u')) throw new ExpansionError(`${name}: parameter not set`);
@@ -219,12 +234,16 @@ function parseInner(expression: string): Word {
 
 function stripPrefix(text: string, pattern: string, longest: boolean): string {
   const lengths = Array.from({ length: text.length + 1 }, (_, index) => (longest ? text.length - index : index));
-  for (const length of lengths) if (matchPattern(pattern, text.slice(0, length))) return text.slice(length);
+  const whole = patternToRegExp(pattern);
+  // Comparing the plain end first keeps `${x##*/}` fast on a long text.
+  const end = pattern.split(/[*?\]]/).at(-1) ?? '';
+  for (const length of lengths) if (text.endsWith(end, length) && whole.test(text.slice(0, length))) return text.slice(length);
   return text;
 }
 function stripSuffix(text: string, pattern: string, longest: boolean): string {
   const lengths = Array.from({ length: text.length + 1 }, (_, index) => (longest ? index : text.length - index));
-  for (const start of lengths) if (matchPattern(pattern, text.slice(start))) return text.slice(0, start);
+  const whole = patternToRegExp(pattern);
+  for (const start of lengths) if (whole.test(text.slice(start))) return text.slice(0, start);
   return text;
 }
 

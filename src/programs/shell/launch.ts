@@ -5,6 +5,7 @@ import type { Task } from '../../kernel/task.ts';
 import { standIn } from '../images/image-content.ts';
 import { findImageProgram, readImageFacts, unknownBinary } from '../images/image-facts.ts';
 import { absolutePath, isFile, isFolder, readFileText } from './files.ts';
+import { checkForks, loadOf } from './limits.ts';
 import type { Shell } from './shell.ts';
 import type { Streams } from './streams.ts';
 
@@ -87,6 +88,8 @@ function isTerminalClient({ program, args }: Call): boolean {
 }
 
 function* runProcess(shell: Shell, call: Call, streams: Streams, replaces = false): Task<ExitCode> {
+  const namesakes = shell.host.proc.processes().filter(({ command }) => command === (call.argv0 ?? call.program));
+  yield* checkForks(shell.host, namesakes.length);
   const process = shell.host.spawnChild({
     ...call,
     ...(streams.input === undefined ? {} : { input: streams.input }),
@@ -117,11 +120,12 @@ function* runApplet(shell: Shell, applet: Program, args: readonly string[], env:
       },
     },
   };
+  yield* checkForks(host, loadOf(host).forks);
   const handle = host.tasks.spawn(
     applet.name,
     (function* (): Task<ExitCode> {
       try {
-        return yield* applet.main(inner, args);
+        return yield* loadOf(host).fork(applet.main(inner, args));
       } catch (error) {
         streams.err(`${error instanceof Error ? error.message : String(error)}\n`);
         return 1;

@@ -9,10 +9,14 @@ const reserved = new Set(['if', 'then', 'elif', 'else', 'fi', 'for', 'in', 'do',
 
 /** Throws ShellSyntaxError. */
 export function parseScript(text: string, aliases: ReadonlyMap<string, string> = new Map()): List {
-  const parser = new Parser(text, aliases);
-  const list = parser.list([]);
-  parser.expectEnd();
-  return list;
+  try {
+    const parser = new Parser(text, aliases);
+    const list = parser.list([]);
+    parser.expectEnd();
+    return list;
+  } catch (error) {
+    throw error instanceof RangeError ? new ShellSyntaxError('syntax error: nested too deeply') : error;
+  }
 }
 
 /** Scripts within words know the same aliases. */

@@ -3,6 +3,7 @@ import { NetworkError } from '../../kernel/network/network-error.ts';
 import type { Task } from '../../kernel/task.ts';
 import { DnsError, resolve } from '../../wire/dns-resolver.ts';
 import { absolutePath, contentText, isFile, isFolder, readFileText, refusalOf, whyUnreadable } from './files.ts';
+import { checkSize } from './limits.ts';
 import type { Shell } from './shell.ts';
 import type { Streams } from './streams.ts';
 import type { Redirect } from './syntax.ts';
@@ -93,6 +94,7 @@ function openForWriting(
     let content = append ? (contentText(disk, path) ?? '') : '';
     disk.write(path, content);
     return (text) => {
+      checkSize(content.length + text.length);
       content += text;
       disk.write(path, content);
     };

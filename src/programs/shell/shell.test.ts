@@ -27,7 +27,25 @@ function run(
   return { text, code: process.exit?.code };
 }
 
+const manyAs = 'a'.repeat(50);
+
 describe.each([true, false])('sh (may spawn: %s)', (privileged) => {
+  it.each([
+    ['f() { f; f; }; f; echo never', /^!sh: maximum nesting level exceeded \(256\)\n$/],
+    ['f() { [ $1 = 0 ] && echo deep || f $(($1 - 1)); }; f 100', /^deep\n$/],
+    ['f() { f | f; }; f', /^!sh: fork: Resource temporarily unavailable\n/],
+    ["echo 'sh /tmp/s' > /tmp/s; sh /tmp/s", /^!sh: fork: Resource temporarily unavailable\n$/],
+    ['x=a; while :; do x=$x$x; done', /^!sh: out of memory/],
+    ["printf '%999999999d' 1", /^!printf: out of memory/],
+    ['seq 99 | awk \'{x = x "a" x}\'', /^!awk: out of memory/],
+    ['echo a | xargs -n 0', /should be >= 1/],
+    [`${'( '.repeat(50_000)}`, /nested too deeply/],
+    ['timeout 1 sh -c "for a in {1..9999}; do for b in {1..9999}; do :; done; done"; echo ended', /^ended\n$/],
+    [`echo ${manyAs}. | sed -E 's/^(a+)+$//' | awk '!/^(a+)+$/' | grep -cE '^(a+)+$'`, /^0\n$/],
+    [`case ${manyAs} in ${'*a'.repeat(20)}b) echo b;; ${'*a'.repeat(20)}) echo a;; esac`, /^a\n$/],
+    ["echo aXb | grep -oP '(?<=X).'; echo aa | grep -E '(a+)+\\1'", /^b\n!grep: bad regex/],
+  ])('ends a runaway script: %#', (script, text) => expect(run(script, { privileged }).text).toMatch(text));
+
   it.each([
     ['echo hi', 'hi\n'],
     ['x=1; y="$x 2"; echo $y "${y}" \'$y\'', '1 2 1 2 $y\n'],

@@ -4,6 +4,7 @@ import type { Task } from '../../kernel/task.ts';
 import { runCompound } from './compound.ts';
 import { ExitShell, LoopControl, ReturnFrom } from './control.ts';
 import { Expansion, ExpansionError } from './expansion.ts';
+import { checkDepth, checkForks, checkSize, LimitError, loadOf } from './limits.ts';
 import { parseScript } from './parse.ts';
 import { redirect } from './redirection.ts';
 import { runSimple } from './simple-command.ts';
@@ -55,6 +56,7 @@ export class Shell {
   readonly foreground = new Set<{ kill(): void; readonly passesKeys?: boolean }>();
   interrupted = false;
   private nextJob = 1;
+  private depth = 0;
   private readonly inputRest = new Map<Mailbox<string>, string>();
 
   constructor(
@@ -130,12 +132,13 @@ export class Shell {
     copy.history = this.history;
     copy.cwd = this.cwd;
     copy.lastCode = this.lastCode;
+    copy.depth = this.depth;
     return copy;
   }
 
   // ------------------------------------------------ running
 
-  /** Parses and runs; a syntax error is printed and returns 2. */
+  /** Parses and runs; a syntax error or an exceeded limit is printed and returns 2. */
   *runText(text: string, streams: Streams): Task<ExitCode> {
     let list: List;
     try {
@@ -145,7 +148,13 @@ export class Shell {
       streams.err(`${this.name}: ${error.message}\n`);
       return (this.lastCode = 2);
     }
-    return yield* this.runList(list, streams);
+    try {
+      return yield* this.runList(list, streams);
+    } catch (error) {
+      if (!(error instanceof LimitError) || this.depth > 0) throw error;
+      streams.err(`${this.name}: ${error.message}\n`);
+      return (this.lastCode = 2);
+    }
   }
 
   /** Runs the text as a whole process: `exit`, `return` and a stray `break` end it. */
@@ -172,12 +181,19 @@ export class Shell {
   }
 
   *runList(list: List, streams: Streams): Task<ExitCode> {
-    for (const item of list) {
-      if (this.interrupted) return (this.lastCode = 130);
-      if (item.background) this.startJob(item, streams);
-      else yield* this.runItem(item, streams);
+    checkDepth(this.depth);
+    this.depth++;
+    try {
+      for (const item of list) {
+        if (loadOf(this.host).needsPause(this.host.clock.nowMs())) yield* this.host.clock.sleep(1);
+        if (this.interrupted) return (this.lastCode = 130);
+        if (item.background) yield* this.startJob(item, streams);
+        else yield* this.runItem(item, streams);
+      }
+      return this.lastCode;
+    } finally {
+      this.depth--;
     }
-    return this.lastCode;
   }
 
   private *runItem(item: ListItem, streams: Streams): Task<void> {
@@ -213,7 +229,8 @@ export class Shell {
     }
   }
 
-  private startJob(item: ListItem, streams: Streams): void {
+  private *startJob(item: ListItem, streams: Streams): Task<void> {
+    yield* checkForks(this.host, loadOf(this.host).forks);
     const shell = this.subshell();
     const job: Job = {
       id: this.nextJob++,
@@ -230,11 +247,11 @@ export class Shell {
       `job ${job.id}`,
       (function* (): Task<void> {
         try {
-          yield* shell.runItem(item, quiet);
+          yield* loadOf(shell.host).fork(shell.runItem(item, quiet));
         } catch (error) {
           if (error instanceof ExitShell || error instanceof ReturnFrom) shell.lastCode = error.code;
           else if (!(error instanceof LoopControl)) {
-            quiet.err(`${error instanceof Error ? error.message : String(error)}\n`);
+            quiet.err(`${shell.name}: ${error instanceof Error ? error.message : String(error)}\n`);
             shell.lastCode = 1;
           }
         }
@@ -257,6 +274,7 @@ export class Shell {
 
   private *runPipeline(pipeline: Pipeline, streams: Streams): Task<ExitCode> {
     if (pipeline.commands.length === 1) return yield* this.runCommand(pipeline.commands[0] as Command, streams);
+    yield* checkForks(this.host, loadOf(this.host).forks);
     const handles = [];
     let input = streams.input;
     for (let index = 0; index < pipeline.commands.length; index++) {
@@ -276,11 +294,11 @@ export class Shell {
           `pipe ${index}`,
           (function* (command: Command): Task<ExitCode> {
             try {
-              return yield* shell.runCommand(command, own);
+              return yield* loadOf(shell.host).fork(shell.runCommand(command, own));
             } catch (error) {
               if (error instanceof ExitShell || error instanceof ReturnFrom) return error.code;
               if (error instanceof LoopControl) return 0;
-              own.err(`${error instanceof Error ? error.message : String(error)}\n`);
+              own.err(`${shell.name}: ${error instanceof Error ? error.message : String(error)}\n`);
               return 1;
             } finally {
               pipe?.close();
@@ -339,6 +357,7 @@ export class Shell {
       shell.lastCode = error.code;
     }
     this.lastCode = shell.lastCode;
+    checkSize(text.length);
     return text.replace(/\n+$/, '');
   }
 

@@ -4,6 +4,7 @@ import type { Task } from '../../kernel/task.ts';
 import { builtins } from './builtins.ts';
 import { ReturnFrom } from './control.ts';
 import { runProgram } from './launch.ts';
+import { checkSize } from './limits.ts';
 import { redirect } from './redirection.ts';
 import type { Shell } from './shell.ts';
 import type { Streams } from './streams.ts';
@@ -19,9 +20,11 @@ export function* runSimple(shell: Shell, command: Extract<Command, { type: 'simp
   for (const { name: key, value, appends, items } of command.assignments) {
     if (items !== undefined) {
       shell.arrays.set(key, [...(appends ? shell.itemsOf(key) : []), ...(yield* shell.expansion.words(items, streams))]);
+      checkSize(shell.itemsOf(key).length);
       continue;
     }
     const text = (appends ? (shell.get(key) ?? '') : '') + (yield* shell.expansion.text(value, streams));
+    checkSize(text.length);
     if (name === undefined) shell.setVariable(key, text);
     else assigned.push([key, text]);
     if (value.some((part) => part.type === 'command')) substituted = shell.lastCode;

@@ -2,6 +2,7 @@
 import type { ExitCode, Host, Program } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { absolutePath, readFileText, refusalOf, whyUnreadable } from '../files.ts';
+import { checkSize, LimitError } from '../limits.ts';
 
 export function applet(name: string, main: (host: Host, args: readonly string[]) => Task<ExitCode>): Program {
   return {
@@ -17,11 +18,12 @@ export function applet(name: string, main: (host: Host, args: readonly string[])
   };
 }
 
-/** Prints a write error for the file, and rethrows other errors. */
+/** Prints an exceeded limit or a write error for the file, and rethrows other errors. */
 function refused(host: Host, name: string, error: unknown): ExitCode {
   const refusal = refusalOf(error);
-  if (refusal === undefined) throw error;
-  host.output.error(`${name}: ${refusal.path}: ${refusal.why}\n`);
+  if (refusal !== undefined) host.output.error(`${name}: ${refusal.path}: ${refusal.why}\n`);
+  else if (error instanceof LimitError) host.output.error(`${name}: ${error.message}\n`);
+  else throw error;
   return 1;
 }
 
@@ -45,6 +47,7 @@ export function* readAll(host: Host): Task<string> {
     const chunk = yield* host.input.read();
     if (chunk === undefined) return text;
     text += chunk;
+    checkSize(text.length);
   }
 }
 

@@ -1,6 +1,8 @@
 // A subset of awk, enough for one-liners.
 import { unescape } from '../escapes.ts';
+import { checkSize } from '../limits.ts';
 import { applet, getopt, inputs, linesOf } from './applet.ts';
+import { compilePattern, splitAt } from './pattern.ts';
 
 /** Fields by number, patterns, NR, print: the one-liners that people type. */
 export const awk = applet('awk', function* (host, args) {
@@ -15,8 +17,10 @@ export const awk = applet('awk', function* (host, args) {
   if (values.has('v'))
     variables.set((values.get('v') as string).split('=')[0] as string, (values.get('v') as string).split('=').slice(1).join('='));
   const separator = values.get('F');
-  const fieldsOf = (line: string): string[] =>
-    separator === undefined ? line.trim().split(/\s+/) : line.split(separator.length === 1 ? separator : new RegExp(separator));
+  const fieldsOf = (line: string): string[] => {
+    if (separator === undefined) return line.trim().split(/\s+/);
+    return separator.length <= 1 ? line.split(separator) : splitAt(line, compilePattern(separator).findAll(line));
+  };
   const run = (body: string | undefined, line: string, number: number): void => {
     const fields = fieldsOf(line);
     const value = (expression: string): string | number => {
@@ -54,15 +58,15 @@ export const awk = applet('awk', function* (host, args) {
       else if (assign !== null) {
         const now = Number(variables.get(assign[1] as string) ?? 0);
         const operand = assign[2] === '++' ? 1 : value(assign[3] as string);
+        checkSize(String(operand).length);
         const sign = assign[2] === '++' || assign[2] === '+=' ? 1 : -1;
         variables.set(assign[1] as string, assign[2] === '=' ? operand : now + sign * Number(operand));
       }
     }
-    void value;
   };
   const matches = (condition: string, line: string, number: number): boolean => {
     if (condition === '') return true;
-    if (condition.startsWith('/')) return new RegExp(condition.slice(1, -1)).test(line);
+    if (condition.startsWith('/')) return compilePattern(condition.slice(1, -1)).test(line);
     const test = /^(\S+)\s*(==|!=|>=|<=|>|<|~|!~)\s*([\s\S]+)$/.exec(condition);
     if (test === null) return true;
     const fields = fieldsOf(line);
@@ -87,9 +91,9 @@ export const awk = applet('awk', function* (host, args) {
       case '<=':
         return numeric ? Number(left) <= Number(right) : left <= right;
       case '~':
-        return new RegExp(right).test(left);
+        return compilePattern(right).test(left);
       default:
-        return !new RegExp(right).test(left);
+        return !compilePattern(right).test(left);
     }
   };
   for (const rule of rules) if (rule.condition === 'BEGIN') run(rule.body, '', 0);

@@ -1,16 +1,17 @@
 // grep, and the translation of basic regular expressions that sed also uses.
 import { applet, eachLine, getopt, inputs, linesOf, type Options } from './applet.ts';
+import { compilePattern, type Pattern } from './pattern.ts';
 
 export const grep = applet('grep', function* (host, args) {
   const { flags, values, lists, operands } = getopt(args, 'e:m:A:B:C:');
   const [source = '', ...files] = lists.has('e') ? [(lists.get('e') ?? []).join('\n'), ...operands] : operands;
   const invert = flags.has('v');
-  let pattern: RegExp;
+  let pattern: Pattern;
   try {
     let text = expandClasses(toExtended(source, flags)).replaceAll('\n', '|');
     if (flags.has('w')) text = `\\b(?:${text})\\b`;
     else if (flags.has('x')) text = `^(?:${text})$`;
-    pattern = new RegExp(text, flags.has('i') ? 'i' : '');
+    pattern = compilePattern(text, flags.has('i'));
   } catch {
     host.output.error(`grep: bad regex '${source}'\n`);
     return 2;
@@ -21,8 +22,7 @@ export const grep = applet('grep', function* (host, args) {
     if (flags.has('q') || flags.has('c')) return;
     const label = flags.has('n') ? `${prefix}${number}:` : prefix;
     if (flags.has('o') && !invert) {
-      for (const match of line.matchAll(new RegExp(pattern.source, `${pattern.flags}g`)))
-        if (match[0] !== '') host.output.write(`${label}${match[0]}\n`);
+      for (const { start, end } of pattern.findAll(line)) if (end > start) host.output.write(`${label}${line.slice(start, end)}\n`);
       return;
     }
     host.output.write(`${label}${line}\n`);

@@ -1,15 +1,18 @@
 // A subset of sed.
 import { definedFields } from '../../../api/meta/defined-fields.ts';
 import { absolutePath } from '../files.ts';
+import { checkSize } from '../limits.ts';
 import { applet, getopt, inputs, linesOf } from './applet.ts';
 import { basicToExtended, expandClasses } from './grep.ts';
+import { compilePattern, splitAt } from './pattern.ts';
 
 /** s, d, p, q with line numbers, $, and /patterns/ as addresses. */
 export const sed = applet('sed', function* (host, args) {
   const { flags, lists, operands } = getopt(args, 'e:');
   const [script = '', ...files] = lists.has('e') ? [(lists.get('e') ?? []).join('\n'), ...operands] : operands;
   const extended = flags.has('E') || flags.has('r');
-  const toRegExp = (source: string, more = ''): RegExp => new RegExp(expandClasses(extended ? source : basicToExtended(source)), more);
+  const toPattern = (source: string, ignoresCase = false) =>
+    compilePattern(expandClasses(extended ? source : basicToExtended(source)), ignoresCase);
   const rules: { from?: string; to?: string; action: string }[] = [];
   for (const part of script
     .split(/;(?=(?:[^/]*\/[^/]*\/)*[^/]*$)|\n/)
@@ -24,13 +27,14 @@ export const sed = applet('sed', function* (host, args) {
     const out: string[] = [];
     const active = new Set<number>();
     let quit = false;
+    let added = 0;
     lines.forEach((original, index) => {
       if (quit) return;
       let line = original;
       let deleted = false;
       const at = (address: string): boolean => {
         if (address === '$') return index === lines.length - 1;
-        return address.startsWith('/') ? toRegExp(address.slice(1, -1)).test(line) : Number(address) === index + 1;
+        return address.startsWith('/') ? toPattern(address.slice(1, -1)).test(line) : Number(address) === index + 1;
       };
       rules.forEach((rule, number) => {
         if (deleted) return;
@@ -50,19 +54,16 @@ export const sed = applet('sed', function* (host, args) {
         else if (action.startsWith('s')) {
           const mark = action[1] ?? '/';
           const [, pattern = '', replacement = '', options = ''] = splitUnescaped(action, mark);
-          const found = toRegExp(
-            pattern,
-            `${options.includes('g') ? 'g' : ''}${options.includes('i') || options.includes('I') ? 'i' : ''}`,
-          );
-          const isFound = line.search(found) >= 0;
-          line = line.replace(found, (...groups: unknown[]) =>
-            replacement.replace(/\\(\d)|\\(.)|&/g, (whole, digit: string | undefined, escaped: string | undefined) => {
-              if (digit !== undefined) return String(groups[Number(digit)] ?? '');
-              if (escaped !== undefined) return escaped === 'n' ? '\n' : escaped;
-              return whole === '&' ? String(groups[0]) : whole;
-            }),
-          );
-          if (isFound && options.includes('p')) out.push(line);
+          const found = toPattern(pattern, /i/i.test(options)).findAll(line, options.includes('g') ? undefined : 1);
+          const replaced = found.map(({ groups }) => {
+            const piece = fillIn(replacement, groups);
+            checkSize((added += piece.length));
+            return piece;
+          });
+          line = splitAt(line, found)
+            .map((kept, at) => kept + (replaced[at] ?? ''))
+            .join('');
+          if (found.length > 0 && options.includes('p')) out.push(line);
         } else if (/^[aic]/.test(action)) {
           const added = action.slice(1).replace(/^\\?\s*/, '');
           if (action.startsWith('i')) out.push(added);
@@ -81,6 +82,14 @@ export const sed = applet('sed', function* (host, args) {
   }
   return code;
 });
+
+/** A replacement with its `&`, `\1` and escapes filled in. */
+function fillIn(replacement: string, groups: readonly (string | undefined)[]): string {
+  return replacement.replace(/\\(\d)|\\(.)|&/g, (_, digit: string | undefined, escaped: string | undefined) => {
+    if (escaped !== undefined) return escaped === 'n' ? '\n' : escaped;
+    return groups[Number(digit ?? 0)] ?? '';
+  });
+}
 
 function splitUnescaped(text: string, mark: string): string[] {
   const parts: string[] = [''];

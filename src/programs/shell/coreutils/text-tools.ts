@@ -6,6 +6,7 @@ import type { Task } from '../../../kernel/task.ts';
 import { absolutePath, readFileText } from '../files.ts';
 import { unescape } from '../escapes.ts';
 import { runProgram } from '../launch.ts';
+import { checkSize } from '../limits.ts';
 import { Shell } from '../shell.ts';
 import { applet, getopt, inputs, linesOf, readAll, simple } from './applet.ts';
 import { awk } from './awk.ts';
@@ -193,7 +194,8 @@ const seq = simple('seq', (host, args) => {
   const out: string[] = [];
   for (let n = from; step > 0 ? n <= to : n >= to; n += step) {
     out.push(String(n));
-    if (out.length > 1_000_000 || step === 0) break;
+    if (step === 0) break;
+    checkSize(out.length * (String(n).length + 1));
   }
   if (out.length > 0) host.output.write(out.join(values.get('s') ?? '\n') + '\n');
   return 0;
@@ -213,6 +215,7 @@ const printf = simple('printf', (host, args) => {
         const size = width === '*' ? Number(rest[index++] ?? 0) : Number(width ?? 0);
         const value = rest[index++] ?? '';
         const text = formatArgument(verb, value, precision);
+        checkSize(out.length + size);
         if (text.length >= size) return text;
         return (flags ?? '').includes('-') ? text.padEnd(size) : text.padStart(size, (flags ?? '').includes('0') ? '0' : ' ');
       },
@@ -244,10 +247,9 @@ const base64 = applet('base64', function* (host, args) {
 });
 
 const xargs = applet('xargs', function* (host, args) {
-  const items: string[] = [];
   let at = 0;
   let replace: string | undefined;
-  let perCall = Infinity;
+  let perCall = 5000;
   while (at < args.length && (args[at] as string).startsWith('-')) {
     const option = args[at++] as string;
     if (option === '-I') replace = args[at++];
@@ -255,11 +257,14 @@ const xargs = applet('xargs', function* (host, args) {
     else if (option === '-n') perCall = Number(args[at++]);
     else if (option.startsWith('-n')) perCall = Number(option.slice(2));
   }
+  if (!(perCall >= 1)) {
+    host.output.error(`xargs: value ${perCall} for -n option should be >= 1\n`);
+    return 1;
+  }
   const command = args.slice(at);
   if (command.length === 0) command.push('echo');
   const text = yield* readAll(host);
-  if (replace !== undefined) items.push(...linesOf(text).filter((line) => line.trim() !== ''));
-  else items.push(...text.split(/\s+/).filter((word) => word !== ''));
+  const items = (replace === undefined ? text.split(/\s+/) : linesOf(text)).filter((item) => item.trim() !== '');
   const { appletTable } = tables;
   const shell = new Shell(host, 'xargs', appletTable());
   const streams = { input: undefined, out: (out: string) => host.output.write(out), err: (err: string) => host.output.error(err) };
@@ -271,8 +276,7 @@ const xargs = applet('xargs', function* (host, args) {
   };
   if (replace !== undefined) for (const item of items) yield* call(command.map((word) => word.replaceAll(replace as string, item)));
   else if (items.length > 0)
-    for (let i = 0; i < items.length; i += Math.min(perCall, items.length))
-      yield* call([...command, ...items.slice(i, perCall === Infinity ? undefined : i + perCall)]);
+    for (let i = 0; i < items.length; i += Math.min(perCall, items.length)) yield* call([...command, ...items.slice(i, i + perCall)]);
   return code;
 });
 
@@ -310,7 +314,7 @@ function formatArgument(verb: string | undefined, value: string, precision: stri
   if (verb === 'x') return (Math.trunc(Number(value)) || 0).toString(16);
   if (verb === 'X') return (Math.trunc(Number(value)) || 0).toString(16).toUpperCase();
   if (verb === 'o') return (Math.trunc(Number(value)) || 0).toString(8);
-  if (verb === 'f') return (Number(value) || 0).toFixed(Number(precision ?? 6));
+  if (verb === 'f') return (Number(value) || 0).toFixed(Math.min(100, Number(precision ?? 6)));
   if (verb === 'c') return value.slice(0, 1);
   if (verb === 'b') return unescape(value);
   if (precision !== undefined) return value.slice(0, Number(precision));
