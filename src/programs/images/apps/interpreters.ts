@@ -86,7 +86,8 @@ function* playProgram(host: Host, name: string, args: readonly string[]): Task<n
 /** `print("hi")`, `console.log('hi')`, `print bpi(2000)` */
 export function evaluateOneLiner(code: string): string | undefined {
   const pi = /^\s*print bpi\((\d+)\)\s*$/.exec(code);
-  if (pi !== null) return digitsOfPi(Number(pi[1]));
+  // More digits would freeze the simulation.
+  if (pi !== null) return Number(pi[1]) <= 20_000 ? digitsOfPi(Number(pi[1])) : undefined;
   const [, , text, sum] =
     /^\s*(?:print|console\.log|puts|echo)\s*\(?\s*(?:(["'])(.*)\1|(\d+(?:\s*[-+*]\s*\d+)?))\s*\)?;?\s*$/.exec(code) ?? [];
   if (text !== undefined) return text;

@@ -29,8 +29,24 @@ function* runAll(codes: readonly Code[], scope: Scope): Task<unknown[]> {
   return values;
 }
 
+const maxSize = 1_000_000;
+const maxDepth = 100;
+
+/** `a = [a, a]` doubles a value in one step, so each new list or object is measured as it would be printed. */
+function limited<T>(whole: T): T {
+  let size = 0;
+  const measure = (value: unknown, depth: number): void => {
+    size += depth + (typeof value === 'string' ? value.length : 1);
+    if (size > maxSize || depth > maxDepth) throw new ScriptError('RangeError: the value is too large for this simulation');
+    if (typeof value === 'object' && value !== null) for (const member of Object.values(value)) measure(member, depth + 1);
+  };
+  measure(whole, 0);
+  return whole;
+}
+
 /** Returns the value of the last statement. Throws ScriptError. */
 export function* runScript(text: string, scope: Scope): Task<unknown> {
+  if (text.length > maxSize) throw new ScriptError('RangeError: the script is too long for this simulation');
   try {
     return yield* new Compiler(text).block(undefined)(scope);
   } catch (error) {
@@ -152,7 +168,9 @@ class Compiler {
     }
     if (token === '[') {
       const items = this.#list(']', () => this.#expression());
-      return (scope) => runAll(items, scope);
+      return function* (scope) {
+        return limited(yield* runAll(items, scope));
+      };
     }
     if (token === '{') return this.#object();
     if (/^["']/.test(token)) return constant(unquote(token));
@@ -171,7 +189,7 @@ class Compiler {
       return this.#expression();
     });
     return function* (scope) {
-      return Object.fromEntries((yield* runAll(values, scope)).map((value, at) => [keys[at], value])) as unknown;
+      return limited<unknown>(Object.fromEntries((yield* runAll(values, scope)).map((value, at) => [keys[at], value])));
     };
   }
 }

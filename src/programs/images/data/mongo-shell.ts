@@ -96,7 +96,7 @@ function createScope({ output }: Host, client: Client, database: string): Map<st
 
 /** `use shop` and `show dbs` are no JavaScript, so they become calls. */
 const runLines = (text: string, scope: Map<string, unknown>): Task<unknown> =>
-  runScript(text.replace(/(^|;)\s*(use|show) +([\w-]+)/gm, "$1;$2('$3');").replace(/^\s*(exit|quit);?\s*$/gm, ';quit()'), scope);
+  runScript(text.replace(/(^|;)[ \t]*(use|show) +([\w-]+)/gm, "$1;$2('$3');").replace(/^[ \t]*(exit|quit);?[ \t\r]*$/gm, ';quit()'), scope);
 
 function* runPrompt({ env, input, output }: Host, scope: Map<string, unknown>): Task<void> {
   const prompt = (): void => output.write(env['TERRARIUM_TTY'] === undefined ? '' : `${(scope.get('db') as Dynamic).label}> `);

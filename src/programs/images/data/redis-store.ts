@@ -1,4 +1,5 @@
 // Redis's keys and the commands on them, as far as people type them: strings, lists, sets, hashes, expiry.
+import { joinWildcards } from '../../../api/regex/wildcards.ts';
 
 /** `{ok}` is a status, `null` is nil; a string is a value. */
 export type Reply = string | number | null | { readonly ok: string } | { readonly error: string } | readonly Reply[];
@@ -163,12 +164,15 @@ const listOf = (store: RedisStore, key = ''): string[] => store.collection<strin
 const setOf = (store: RedisStore, key = ''): Set<string> => store.collection<Set<string>>(key, Set);
 const hashOf = (store: RedisStore, key = ''): Map<string, string> => store.collection<Map<string, string>>(key, Map);
 
+/** A class such as `[a-z]` stays as it is. */
+function translate(sign: string): string {
+  if (sign === '?') return '.';
+  return sign.length > 1 ? sign : `\\${sign}`;
+}
+
 function matches(pattern: string): RegExp {
-  const escaped = pattern
-    .replace(/[.+^${}()|\\]/g, '\\$&')
-    .replace(/\*/g, '.*')
-    .replace(/\?/g, '.');
-  return new RegExp(`^${escaped}$`);
+  const pieces = pattern.split('*').map((piece) => piece.replace(/\[\^?(?:a-z|A-Z|0-9|\w)+\]|[.+^${}()|[\]\\?]/g, translate));
+  return new RegExp(`^${joinWildcards(pieces)}$`);
 }
 
 const arities: Readonly<Record<string, readonly [number, number?]>> = {

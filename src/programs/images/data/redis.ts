@@ -9,7 +9,7 @@ import { imageProgram } from '../image-content.ts';
 import { withVersion } from './entry-point.ts';
 import { readingCommands, RedisStore, type Reply, type SavedKey } from './redis-store.ts';
 import { CommandReader, encodeReply, splitWords } from './resp.ts';
-import { serveSessions, type Session, SessionClient } from './session-server.ts';
+import { serveSessions, type Session, type TextSession, SessionClient } from './session-server.ts';
 
 const protocol = 'redis';
 type Question = readonly string[];
@@ -106,14 +106,16 @@ class RedisServer {
     this.log('*', 'DB saved on disk');
   }
 
-  #openText(remote: string): Session<string, string> {
+  #openText(remote: string): TextSession {
     const answer = this.#open(remote);
     const reader = new CommandReader();
-    return (text) =>
-      reader
+    return (text) => {
+      const replies = reader
         .push(text)
         .map((words) => encodeReply(answer(words) ?? null))
         .join('');
+      return reader.problem === undefined ? replies : { lastWords: replies + encodeReply({ error: reader.problem }) };
+    };
   }
 
   #open(remote: string): Session<Question, Reply> {

@@ -11,3 +11,15 @@ it.each([[[sent]], [[...sent]]])('reads commands from %#', (pieces) => {
 });
 
 it('counts bytes in replies', () => expect(encodeReply(['값', 1, null])).toBe('*3\r\n$3\r\n값\r\n:1\r\n$-1\r\n'));
+
+it.each([
+  ['*x\r\n', 'invalid multibulk length'],
+  ['*99999999999\r\n', 'invalid multibulk length'],
+  ['*1\r\n$-5\r\n', 'invalid bulk length'],
+  ['*1\r\n$999999999\r\n', 'invalid bulk length'],
+  ['*1\r\nPING\r\n', "expected '$', got 'P'"],
+])('refuses %j', (text, problem) => {
+  const reader = new CommandReader();
+  expect(reader.push(`PING\r\n${text}PING\r\n`)).toEqual([['PING']]);
+  expect(reader.problem).toBe(`ERR Protocol error: ${problem}`);
+});

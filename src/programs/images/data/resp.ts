@@ -14,10 +14,16 @@ export function encodeReply(reply: Reply): string {
 export const splitWords = (line: string): string[] =>
   [...line.matchAll(/"((?:[^"\\]|\\.)*)"|'([^']*)'|(\S+)/g)].map((match) => match[1] ?? match[2] ?? match[3] ?? '');
 
+const maxWords = 0x7fff_ffff;
+const maxWordBytes = 512 * 1024 * 1024;
+const maxLineBytes = 64 * 1024;
+
 /** Collects a connection's text, in whatever pieces it comes, into commands: arrays of strings, or typed lines. */
 export class CommandReader {
   #bytes: readonly number[] = [];
   #at = 0;
+  /** Redis's protocol error, once the text was malformed. Nothing is read after it. */
+  problem: string | undefined;
 
   /** Returns the commands that this piece completes. */
   push(text: string): readonly (readonly string[])[] {
@@ -38,21 +44,29 @@ export class CommandReader {
   #command(): string[] | undefined {
     const line = this.#line();
     if (line === undefined) return undefined;
-    if (!/^\*\d+$/.test(line)) return splitWords(line);
+    if (!line.startsWith('*')) return splitWords(line);
+    if (!/^\*-?\d+$/.test(line) || Number(line.slice(1)) > maxWords) return this.#refuse('invalid multibulk length');
     const words: string[] = [];
     while (words.length < Number(line.slice(1))) {
       const header = this.#line();
-      const end = this.#at + Number(/^\$(\d+)$/.exec(header ?? '')?.[1] ?? 0);
-      if (header === undefined || end + 2 > this.#bytes.length) return undefined;
+      if (header === undefined) return undefined;
+      if (!header.startsWith('$')) return this.#refuse(`expected '$', got '${header[0] ?? ' '}'`);
+      if (!/^\$\d+$/.test(header) || Number(header.slice(1)) > maxWordBytes) return this.#refuse('invalid bulk length');
+      const end = this.#at + Number(header.slice(1));
+      if (end + 2 > this.#bytes.length) return undefined;
       words.push(decodeUtf8(this.#bytes.slice(this.#at, end)));
       this.#at = end + 2;
     }
     return words;
   }
 
+  #refuse(problem: string): undefined {
+    this.problem = `ERR Protocol error: ${problem}`;
+  }
+
   #line(): string | undefined {
     const end = this.#bytes.indexOf(10, this.#at);
-    if (end < 0) return undefined;
+    if (end < 0) return this.#bytes.length - this.#at > maxLineBytes ? this.#refuse('too big inline request') : undefined;
     const line = decodeUtf8(this.#bytes.slice(this.#at, end));
     this.#at = end + 1;
     return line.trimEnd();

@@ -12,13 +12,15 @@ interface Question {
 
 /** Answers one connection's questions; undefined ends it. */
 export type Session<Q, A> = (question: Q) => A | undefined;
+/** The server closes the connection after `lastWords`. */
+export type TextSession = Session<string, string | { readonly lastWords: string }>;
 
 export interface ServerOptions<Q, A> {
   readonly protocol: string;
   readonly port: number;
   readonly open: (remote: string) => Session<Q, A>;
   /** Answers a connection that sends text, as `nc` and real clients do. */
-  readonly openText?: (remote: string) => Session<string, string>;
+  readonly openText?: (remote: string) => TextSession;
   /** Called before the server exits. */
   readonly onTerminate?: () => void;
 }
@@ -49,15 +51,16 @@ function* serveSession<Q, A>(
   connection: Connection,
   protocol: string,
   answer: Session<Q, A>,
-  onText?: Session<string, string>,
+  onText?: TextSession,
 ): Task<void> {
   try {
     for (;;) {
       const message = (yield* connection.receive()) as Partial<Question> | string | undefined;
       if (typeof message === 'string') {
-        const text = onText?.(message);
-        if (text === undefined) return;
+        const reply = onText?.(message) ?? { lastWords: '' };
+        const text = typeof reply === 'string' ? reply : reply.lastWords;
         if (text !== '') connection.send(text, text.split('\n')[0]);
+        if (typeof reply !== 'string') return;
         continue;
       }
       if (message === undefined || message.protocol !== protocol) return;

@@ -18,6 +18,7 @@ const table =
 describe('SQL', () => {
   it.each([
     ['select 1', '1'],
+    [`select '${'a'.repeat(50)}' LIKE '${'%a'.repeat(20)}%b', 'abab' LIKE '%b%b'`, 'f|t'],
     ['SELECT version(), 1 + 2 * 3 AS sum;', '18.4|7'],
     [`${table} SELECT * FROM cats`, "CREATE TABLE\nINSERT 0 3\n1|Tom|3\n2|Kit|1\n3|O'Hara|7"],
     [`${table} SELECT name FROM cats WHERE age > 1 AND name <> 'Tom' ORDER BY age DESC LIMIT 1`, "CREATE TABLE\nINSERT 0 3\nO'Hara"],

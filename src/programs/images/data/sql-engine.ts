@@ -1,4 +1,5 @@
 // A small relational database: tables of a few databases, as SQL of tutorials fills and reads them. postgres and mysqld keep one each.
+import { joinWildcards } from '../../../api/regex/wildcards.ts';
 import type { Expression, Statement, Value } from './sql-syntax.ts';
 
 export interface Table {
@@ -279,6 +280,8 @@ function compare(a: Value, b: Value): number {
   return left < right ? -1 : 1;
 }
 
+const maxTextLength = 1_000_000;
+
 function operate(operator: string, a: Value, b: Value): Value {
   if (operator === 'AND') return truth(a) && truth(b) ? 't' : 'f';
   if (operator === 'OR') return truth(a) || truth(b) ? 't' : 'f';
@@ -291,8 +294,12 @@ function operate(operator: string, a: Value, b: Value): Value {
     '*': () => Number(a) * Number(b),
     '/': () => Number(a) / Number(b),
     '%': () => Number(a) % Number(b),
-    '||': () => `${a}${b}`,
-    LIKE: () => (new RegExp(`^${`${b}`.replace(/[.*+?^${}()|[\]\\]/g, '\\$&').replace(/%/g, '.*')}$`, 'i').test(`${a}`) ? 't' : 'f'),
+    '||': () => {
+      if (`${a}${b}`.length > maxTextLength)
+        throw new SqlError('other', `out of memory (a text holds ${maxTextLength} characters in this simulation)`);
+      return `${a}${b}`;
+    },
+    LIKE: () => (new RegExp(`^${joinWildcards(`${b}`.replace(/[.*+?^${}()|[\]\\]/g, '\\$&').split('%'))}$`, 'i').test(`${a}`) ? 't' : 'f'),
   };
   const compared: Readonly<Record<string, boolean>> = {
     '=': order === 0,

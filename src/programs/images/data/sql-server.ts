@@ -97,7 +97,8 @@ function answer(
   Object.assign(engine, { databases, accounts });
   try {
     for (const statement of parseSql(sql, protocol)) results.push(engine.run(statement));
-  } catch (error) {
+  } catch (thrown) {
+    const error = thrown instanceof RangeError ? new SqlError('other', 'stack depth limit exceeded') : thrown;
     if (!(error instanceof SqlError) && !(error instanceof SqlSyntaxError)) throw error;
     return { results, error: explain(error, sql), database: engine.current };
   } finally {
