@@ -245,7 +245,7 @@ function history(shell: Shell, args: readonly string[], streams: Streams): ExitC
   return 0;
 }
 
-function isProgram(shell: Shell, name: string): boolean {
+export function isProgram(shell: Shell, name: string): boolean {
   return shell.os?.hasProgram(name) === true || shell.applets.has(name) || programOfImage(shell, name) !== undefined;
 }
 

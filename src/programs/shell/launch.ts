@@ -30,6 +30,8 @@ export function* runProgram(
   if (slash >= 0) {
     const path = absolutePath(shell.host, word, shell.cwd);
     const script = isFile(disk, path) ? readFileText(disk, path) : undefined;
+    const copied = script === unknownBinary ? shell.applets.get(program) : undefined;
+    if (copied !== undefined) return yield* runApplet(shell, copied, args, env, streams);
     if (script === unknownBinary) return yield* runProcess(shell, { program: standIn, args, argv0: word, env }, streams, replaces);
     if (script?.startsWith('\x7fELF') === true) {
       // Machine code does not run here. Go writes the main package into a binary, so the simulated kubectl can play a copied one.

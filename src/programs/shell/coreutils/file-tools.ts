@@ -1,7 +1,11 @@
 // cat ls mkdir rmdir rm cp mv touch tee find basename dirname stat chmod
 import type { Host, Program } from '../../../kernel/host.ts';
 import { absolutePath, contentText, entriesOf, exists, folderMarker, isFile, isFolder, treeOf, usedBytes } from '../files.ts';
+import { unknownBinary } from '../../images/image-facts.ts';
+import { tables } from './text-tools.ts';
 import { globToRegExp } from '../glob.ts';
+import { isProgram } from '../builtins.ts';
+import { Shell } from '../shell.ts';
 import { entryPathOf, isRealFolder, makeLink } from './link-tools.ts';
 import { formatDate } from './system-tools.ts';
 import { applet, getopt, inputs, simple } from './applet.ts';
@@ -255,6 +259,9 @@ function copy(host: Host, name: string, args: readonly string[], move: boolean):
         removeTree(host, from);
         keepFolder(host, from);
       }
+    } else if (!move && isHeldProgram(host, from)) {
+      host.disk.write(goal, unknownBinary);
+      host.output.error(`${name}: Terrarium has no machine code, so a stand-in may play ${goal}\n`);
     } else {
       host.output.error(
         isFolder(host.disk, from)
@@ -265,6 +272,12 @@ function copy(host: Host, name: string, args: readonly string[], move: boolean):
     }
   }
   return code;
+}
+
+/** The programs that `which` finds are no files here. */
+function isHeldProgram(host: Host, path: string): boolean {
+  const name = /^(?:\/usr)?\/bin\/([^/]+)$/.exec(path)?.[1];
+  return name !== undefined && isProgram(new Shell(host, 'cp', tables.appletTable()), name);
 }
 
 const touch = simple('touch', (host, args) => {
