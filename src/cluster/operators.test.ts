@@ -171,3 +171,30 @@ it('odd certificates neither crash the stand-in nor make it try for ever', () =>
   expect(sh('kubectl -n app get secret text')).toContain('kubernetes.io/tls');
   expect(sh('kubectl -n op logs cert-manager-controller').match(/gave up on certificates app\/bad: .*invalid/g)).toHaveLength(1);
 });
+
+it("Istio's gateways start in any namespace: they get the root certificate, and an image for `auto`", () => {
+  const hook = webhook('istiod', 'op').replace('Validating', 'Mutating').replace('configmaps', 'pods');
+  const istiod = pod('istiod', { image: 'docker.io/istio/pilot:1.26.2', args: ['discovery'] }, { serviceAccountName: 'op' });
+  install('op', service('istiod'), istiod, hook);
+  pass(30);
+  sh('kubectl create ns edge && sleep 2');
+  const containers = [{ name: 'c', image: 'auto', volumeMounts: [{ name: 'v', mountPath: '/root-cert' }] }];
+  const spec = { containers, volumes: [{ name: 'v', configMap: { name: 'istio-ca-root-cert' } }] };
+  install('edge', object('v1', 'Pod', 'gateway', { spec }, { labels: { hook: 'istiod' } }));
+  until('kubectl -n edge get pod gateway', /Running/, 60);
+  expect(sh('kubectl -n edge get pod gateway -o jsonpath={.spec.containers[0].image}')).toBe('docker.io/istio/proxyv2:1.26.2');
+  expect(sh('kubectl -n op logs istiod')).toContain('with its image filled in');
+});
+
+it('an init container hands its tools to the next container', () => {
+  const volumeMounts = [{ name: 'v', mountPath: '/tools' }];
+  const copy = {
+    name: 'i',
+    image: 'bitnami/kubectl',
+    command: ['sh', '-c', 'cp `which sh` `which seq` `which kubectl` /tools'],
+    volumeMounts,
+  };
+  const spec = { restartPolicy: 'Never', initContainers: [copy], volumes: [{ name: 'v', emptyDir: {} }] };
+  install('app', pod('handed', { command: ['/tools/sh', '-c', '/tools/seq 2'], volumeMounts }, spec));
+  until('kubectl -n app logs handed -c c', /^1\n2\n$/, 60);
+});

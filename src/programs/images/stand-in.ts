@@ -9,6 +9,7 @@ import { type AppPort, serveApp } from './http-app.ts';
 import { standIn as standInName } from './image-content.ts';
 import { type ImageFacts, readImageFacts } from './image-facts.ts';
 import { findAddressesInFlags } from './listening-ports.ts';
+import { decidePatch } from './operator/admission.ts';
 import { standInIdentity } from './operator/certificates.ts';
 import { createNamedSecrets, playOperator } from './operator/operator.ts';
 
@@ -57,10 +58,11 @@ function* serve(host: Host, args: readonly string[], facts: ImageFacts, what: st
   return yield* serveApp(
     host,
     ports.map((each) => ({ ...each, tls })),
-    (request) => answerAsStandIn(host, facts.image, request),
-    ({ method, path, headers, body }, { status }) => {
+    (request) => answerAsStandIn(host, facts.image, args, request),
+    ({ method, path, headers, body }, { status, body: answer }) => {
       const isProbe = path === grpcHealth || headers['user-agent']?.startsWith('kube-probe/') === true || isAggregator(headers);
-      const note = (body as Review | undefined)?.kind === 'AdmissionReview' ? ': allowed without a check or a change' : '';
+      const change = (answer as Review | undefined)?.response?.patch === undefined ? ' or a change' : ', with its image filled in';
+      const note = (body as Review | undefined)?.kind === 'AdmissionReview' ? `: allowed without a check${change}` : '';
       if (!isProbe) host.output.write(`stand-in: ${method} ${path} ${status}${note}\n`);
     },
   );
@@ -99,12 +101,16 @@ function answerAsApiServer(path: string): HttpResponse {
 }
 
 /** Health checks pass, webhooks allow and convert, and other requests get a description of the stand-in. */
-function answerAsStandIn(host: Host, image: string, { method, path, headers, body }: HttpRequest): HttpResponse {
+function answerAsStandIn(host: Host, image: string, args: readonly string[], { method, path, headers, body }: HttpRequest): HttpResponse {
   const json = (value: unknown): HttpResponse => ({ status: 200, headers: { 'content-type': 'application/json' }, body: value });
   if (path === grpcHealth) return { status: 200, headers: { 'content-type': 'application/grpc' }, body: { status: 'SERVING' } };
   const review = body as Review | undefined;
   if (review?.kind === 'AdmissionReview')
-    return json({ ...review, request: undefined, response: { uid: review.request?.uid, allowed: true } });
+    return json({
+      ...review,
+      request: undefined,
+      response: { uid: review.request?.uid, allowed: true, ...decidePatch(image, args, review.request?.object) },
+    });
   if (review?.kind === 'ConversionReview') {
     const { uid, desiredAPIVersion: apiVersion, objects = [] } = review.request ?? {};
     const convertedObjects = objects.map((object) => ({ ...object, apiVersion }));
@@ -121,7 +127,13 @@ function answerAsStandIn(host: Host, image: string, { method, path, headers, bod
 interface Review {
   readonly kind?: string;
   readonly apiVersion?: string;
-  readonly request?: { readonly uid?: string; readonly desiredAPIVersion?: string; readonly objects?: readonly object[] };
+  readonly response?: { readonly patch?: string };
+  readonly request?: {
+    readonly uid?: string;
+    readonly object?: unknown;
+    readonly desiredAPIVersion?: string;
+    readonly objects?: readonly object[];
+  };
 }
 
 /** An unknown task succeeds unless its arguments name an unreachable address, which is what most such tasks check. */

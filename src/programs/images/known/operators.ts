@@ -4,6 +4,10 @@ import type { Placeholder } from '../operator/placeholders.ts';
 export interface KnownOperator {
   /** Objects that it creates in its namespace. */
   readonly creates?: readonly Placeholder[];
+  /** Objects that it creates in every namespace. */
+  readonly spreads?: readonly Placeholder[];
+  /** Its webhook gives containers with the image `placeholder` the image `name`, from its own repository and with its own tag. */
+  readonly fillsImage?: { readonly placeholder: string; readonly name: string };
   /** It writes the caBundle of objects with one of these annotations, whichever namespace their Service is in. */
   readonly injectsFor?: readonly string[];
   /** Its webhook configurations by resource, where it may not list them. */
@@ -27,7 +31,13 @@ const operators: readonly (readonly [RegExp, KnownOperator])[] = [
     },
   ],
   [/^keda /, { creates: [{ kind: 'Secret', name: 'kedaorg-certs' }] }],
-  [/^pilot discovery/, { creates: [{ kind: 'ConfigMap', name: 'istio-ca-root-cert', keys: ['root-cert.pem'] }] }],
+  [
+    /^pilot discovery/,
+    {
+      spreads: [{ kind: 'ConfigMap', name: 'istio-ca-root-cert', keys: ['root-cert.pem'] }],
+      fillsImage: { placeholder: 'auto', name: 'proxyv2' },
+    },
+  ],
 ];
 
 export function findKnownOperator(image: string, args: readonly string[]): KnownOperator {

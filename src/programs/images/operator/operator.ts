@@ -7,7 +7,7 @@ import { findKnownOperator } from '../known/operators.ts';
 import { Access } from './access.ts';
 import { callers, keepCaBundles } from './ca-bundles.ts';
 import { answerResources, findOwnResources } from './custom-resources.ts';
-import { createPlaceholder, findSecretsInFlags, supplyWaitingPods } from './placeholders.ts';
+import { createPlaceholder, findSecretsInFlags, spreadPlaceholders, supplyWaitingPods } from './placeholders.ts';
 
 /** Roles and definitions may be applied after the pod has started, so the stand-in looks again after these pauses. */
 const pausesMs = [0, 15_000, 60_000];
@@ -30,7 +30,9 @@ export function* playOperator(host: Host, image: string, args: readonly string[]
     if (access.mayWrite() && !hasExplained)
       access.log('its service account may change the cluster, but a stand-in does no such work, except what it logs here');
     hasExplained ||= access.mayWrite();
-    for (const each of known.creates ?? []) yield* ignoring(isRequestError, createPlaceholder(access, access.namespace, each));
+    for (const each of [...(known.creates ?? []), ...(known.spreads ?? [])])
+      yield* ignoring(isRequestError, createPlaceholder(access, access.namespace, each));
+    if (known.spreads !== undefined && access.mayWatch(refs.namespaces)) start('namespaces', spreadPlaceholders(access, known.spreads));
     for (const ref of callers) start(ref.resource, keepCaBundles(access, ref, known));
     const keepsWebhooks = callers.slice(0, 2).some(({ resource }) => started.has(resource));
     if (keepsWebhooks && access.mayWatch(refs.pods) && access.may('create', refs.secrets)) start('pods', supplyWaitingPods(access));

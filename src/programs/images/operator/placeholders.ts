@@ -44,6 +44,14 @@ export function* createPlaceholder(
   return created !== undefined;
 }
 
+/** Creates the objects in every namespace, also in later ones. */
+export function spreadPlaceholders(access: Access, placeholders: readonly Placeholder[]): Task<void> {
+  function* supply({ metadata }: ApiObject): Task<void> {
+    if (metadata.deletionTimestamp === undefined) for (const each of placeholders) yield* createPlaceholder(access, metadata.name, each);
+  }
+  return access.watch(refs.namespaces, supply, 'cluster');
+}
+
 /** `--secret x`, `--cert-secret-name=x`: the Secrets for certificates that flags name. */
 export function findSecretsInFlags(args: readonly string[]): readonly Placeholder[] {
   return args.flatMap((arg, at) => {
