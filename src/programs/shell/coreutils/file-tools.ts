@@ -13,6 +13,10 @@ import {
   usedBytes,
 } from '../files.ts';
 import { find } from './find.ts';
+import { unknownBinary } from '../../images/image-facts.ts';
+import { tables } from './text-tools.ts';
+import { isProgram } from '../builtins.ts';
+import { Shell } from '../shell.ts';
 import { entryPathOf, isRealFolder, makeLink } from './link-tools.ts';
 import { formatDate } from './system-tools.ts';
 import { applet, getopt, inputs, simple } from './applet.ts';
@@ -272,6 +276,9 @@ function copy(host: Host, name: string, args: readonly string[], move: boolean):
         removeTree(host, from);
         keepFolder(host, from);
       }
+    } else if (!move && isHeldProgram(host, from)) {
+      host.disk.write(goal, unknownBinary);
+      host.output.error(`${name}: Terrarium has no machine code, so a stand-in may play ${goal}\n`);
     } else {
       host.output.error(
         isFolder(host.disk, from)
@@ -282,6 +289,12 @@ function copy(host: Host, name: string, args: readonly string[], move: boolean):
     }
   }
   return code;
+}
+
+/** The programs that `which` finds are no files here. */
+function isHeldProgram(host: Host, path: string): boolean {
+  const name = /^(?:\/usr)?\/bin\/([^/]+)$/.exec(path)?.[1];
+  return name !== undefined && isProgram(new Shell(host, 'cp', tables.appletTable()), name);
 }
 
 const touch = simple('touch', (host, args) => {
