@@ -1,6 +1,7 @@
 // Steps tasks: the one place where generators are resumed, and where the present task and its cause are known.
 import { AssertionFailure, assert } from './assert.ts';
 import type { ScheduledEvent, EventQueue } from './event-queue.ts';
+import type { IdMap } from './id-map.ts';
 import type { Task, TaskHandle, Wait, Waiter } from './task.ts';
 import { Join, Sleep, Within, Race } from './waits.ts';
 
@@ -12,7 +13,7 @@ export interface Owner {
   frozen: boolean;
   /** Steps that came due while frozen. */
   readonly parked: TaskRecord[];
-  readonly tasks: Set<TaskRecord>;
+  readonly tasks: IdMap<TaskRecord>;
   /** Called when a task throws and no task joins it. */
   panic(error: unknown): void;
 }
@@ -24,6 +25,7 @@ export class TaskRecord implements ScheduledEvent, Waiter, TaskHandle {
   dead = false;
   done = false;
   cause: number;
+  readonly id: number;
   readonly name: string;
   readonly owner: Owner;
   private readonly runner: Runner;
@@ -35,9 +37,10 @@ export class TaskRecord implements ScheduledEvent, Waiter, TaskHandle {
   private outcome: { readonly value: unknown } | { readonly error: unknown } | undefined;
   private joiners: Waiter[] | undefined;
 
-  constructor(runner: Runner, owner: Owner, name: string, generator: Task<unknown>, cause: number) {
+  constructor(runner: Runner, owner: Owner, id: number, name: string, generator: Task<unknown>, cause: number) {
     this.runner = runner;
     this.owner = owner;
+    this.id = id;
     this.name = name;
     this.generator = generator;
     this.cause = cause;
@@ -101,7 +104,7 @@ export class TaskRecord implements ScheduledEvent, Waiter, TaskHandle {
     this.done = true;
     this.dead = true;
     this.outcome = { value: undefined };
-    this.owner.tasks.delete(this);
+    this.owner.tasks.delete(this.id);
     if (this.runner.current !== this) this.close();
     this.wakeJoiners();
   }
@@ -156,7 +159,7 @@ export class TaskRecord implements ScheduledEvent, Waiter, TaskHandle {
     this.done = true;
     this.dead = true;
     this.outcome = outcome;
-    this.owner.tasks.delete(this);
+    this.owner.tasks.delete(this.id);
     if ('error' in outcome && (this.joiners === undefined || this.joiners.length === 0)) {
       this.owner.panic(outcome.error);
       return;
@@ -179,7 +182,7 @@ export class TaskRecord implements ScheduledEvent, Waiter, TaskHandle {
 export class Runner {
   readonly queue: EventQueue;
   current: TaskRecord | undefined;
-  private nextTask = 0;
+  private lastTaskId = 0;
 
   constructor(queue: EventQueue) {
     this.queue = queue;
@@ -197,12 +200,12 @@ export class Runner {
   outerCause = 0;
 
   spawn(owner: Owner, name: string, task: Task<unknown>, cause = this.cause): TaskRecord {
-    const record = new TaskRecord(this, owner, name === '' ? `task-${++this.nextTask}` : name, task, cause);
+    const record = new TaskRecord(this, owner, ++this.lastTaskId, name, task, cause);
     if (owner.dead) {
       record.drop();
       return record;
     }
-    owner.tasks.add(record);
+    owner.tasks.set(record.id, record);
     this.queue.now(record);
     return record;
   }
@@ -222,7 +225,7 @@ export class Runner {
   /** Ends all tasks of an owner without running their `finally` blocks, as `kill -9` does. */
   dropAll(owner: Owner): void {
     owner.dead = true;
-    for (const task of owner.tasks) task.drop();
+    for (const task of owner.tasks.values()) task.drop();
     owner.tasks.clear();
     owner.parked.length = 0;
   }

@@ -2,6 +2,7 @@
 import { definedFields } from '../api/meta/defined-fields.ts';
 import { NetworkError } from '../kernel/network/network-error.ts';
 import type { Connection, DialOptions, TrafficClass, Host, Mailbox } from '../kernel/host.ts';
+import { IdMap } from '../kernel/id-map.ts';
 import type { Task, TaskHandle, Wait, Waiter } from '../kernel/task.ts';
 import { isAddress, resolve } from './dns-resolver.ts';
 import type { HttpFrame, HttpRequest, HttpResponse } from './http.ts';
@@ -89,7 +90,7 @@ class Exchange implements Wait {
 /** A connection with its open requests, by stream id. */
 interface Link {
   readonly connection: Connection;
-  readonly exchanges: Map<number, Exchange>;
+  readonly exchanges: IdMap<Exchange>;
   /** The next stream id. Clients use odd ones, as in HTTP/2. */
   next: number;
   /** No new requests on it: the server is going away. */
@@ -271,7 +272,7 @@ export class HttpClient {
         if (!done) connection.close();
       }
     }
-    const link: Link = { connection, exchanges: new Map(), next: 1, draining: false, reader: undefined };
+    const link: Link = { connection, exchanges: new IdMap(), next: 1, draining: false, reader: undefined };
     this.link = link;
     link.reader = host.tasks.spawn(`http ${target}`, this.read(link));
     return link;

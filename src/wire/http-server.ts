@@ -1,6 +1,7 @@
 // Answers HTTP requests: one task per connection that reads, one per request that runs the handler.
 import { AssertionFailure } from '../kernel/assert.ts';
 import type { Connection, TrafficClass, Host, Latch, Listener, Mailbox } from '../kernel/host.ts';
+import { IdMap } from '../kernel/id-map.ts';
 import type { Task, TaskHandle } from '../kernel/task.ts';
 import type { HttpFrame, HttpRequest, HttpResponse } from './http.ts';
 import type { HttpStream } from './http-client.ts';
@@ -66,7 +67,7 @@ function* serveConnection(
   open?: Set<Connection>,
 ): Task<void> {
   let peer: Peer = { remote: connection.remote, local: connection.local };
-  const streams = new Map<number, ServerStream>();
+  const streams = new IdMap<ServerStream>();
   let first: unknown;
   try {
     if (options.tls !== undefined) {
@@ -161,7 +162,7 @@ function* serveRequest(
   handler: Handler,
   peer: Peer,
   options: ServeOptions,
-  streams: Map<number, ServerStream>,
+  streams: IdMap<ServerStream>,
 ): Task<void> {
   const id = frame.stream;
   let reply: HttpResponse | StreamReply;

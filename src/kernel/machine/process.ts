@@ -1,5 +1,6 @@
 // One running program: its tasks, its connections, and the Host it sees.
 import type { ExitStatus, PrivilegedHost, ProcessHandle, Program, Signal, SpawnOptions, Usage } from '../host.ts';
+import { IdMap } from '../id-map.ts';
 import { SimLatch } from '../mailbox.ts';
 import type { Socket, SocketOwner } from '../network/connection.ts';
 import type { SimListener } from '../network/listener.ts';
@@ -22,7 +23,7 @@ export class SimProcess implements Owner, SocketOwner, ProcessHandle {
   readonly parentPid: number;
   readonly startedMs: number;
   readonly place: Place;
-  readonly tasks = new Set<TaskRecord>();
+  readonly tasks = new IdMap<TaskRecord>();
   readonly parked: TaskRecord[] = [];
   readonly listeners = new Set<SimListener>();
   readonly ends = new Set<Socket>();

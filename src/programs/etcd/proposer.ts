@@ -1,5 +1,6 @@
 // Proposes requests to Raft and waits until this member has applied them.
 import type { Host, Mailbox } from '../../kernel/host.ts';
+import { IdMap } from '../../kernel/id-map.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { ConfChangeEntry } from '../../raft/confchange/conf-change.ts';
 import type { RaftNode } from '../../raft/node.ts';
@@ -18,7 +19,7 @@ const maxGapOfApplied = 5000;
 export class Proposer {
   private readonly requestTimeoutMs: number;
   private readonly pump: () => void;
-  private readonly waiting = new Map<string, Mailbox<Outcome>>();
+  private readonly waiting = new IdMap<Mailbox<Outcome>>();
   private readonly idPrefix: string;
   private last = 0;
   appliedIndex = 0;
@@ -32,7 +33,7 @@ export class Proposer {
     options: { readonly requestTimeoutMs: number; readonly prefix: string; readonly pump: () => void },
   ) {
     this.requestTimeoutMs = options.requestTimeoutMs;
-    this.idPrefix = options.prefix;
+    this.idPrefix = `${options.prefix}-`;
     this.pump = options.pump;
   }
 
@@ -75,7 +76,7 @@ export class Proposer {
 
   /** Delivers a proposal's outcome to the waiting request. */
   settle(id: string, outcome: Outcome): void {
-    this.waiting.get(id)?.put(outcome);
+    if (id.startsWith(this.idPrefix)) this.waiting.get(Number(id.slice(this.idPrefix.length)))?.put(outcome);
   }
 
   private *await(timeoutMs: number, propose: (id: string) => boolean): Task<unknown> {
@@ -83,23 +84,23 @@ export class Proposer {
     if (node.committed > this.appliedIndex + maxGapOfApplied) throw new EtcdError(errors.tooManyRequests);
     const startMs = host.clock.nowMs();
     const deadlineMs = startMs + timeoutMs;
-    const id = `${this.idPrefix}-${++this.last}`;
+    const number = ++this.last;
     // Without a leader a proposal waits for one.
     while (node.leader === '' || node.leadTransferee !== '') {
       if (host.clock.nowMs() >= deadlineMs) throw new EtcdError(this.timeoutReason(startMs));
       yield* host.clock.sleep(20);
     }
     const box = host.tasks.mailbox<Outcome>();
-    this.waiting.set(id, box);
+    this.waiting.set(number, box);
     try {
-      propose(id);
+      propose(`${this.idPrefix}${number}`);
       this.pump();
       const outcome = yield* box.take(deadlineMs - host.clock.nowMs());
       if (outcome === undefined) throw new EtcdError(this.timeoutReason(startMs));
       if (outcome.error !== undefined) throw new EtcdError(outcome.error);
       return outcome.response;
     } finally {
-      this.waiting.delete(id);
+      this.waiting.delete(number);
     }
   }
 

@@ -1,6 +1,7 @@
 // Connects the Raft node to the clock, disk, network and state machine. A Ready that needs no sync is handled in the task that received
 // the message, which keeps heartbeats cheap and preserves trace causes.
 import type { Host, Mailbox } from '../../kernel/host.ts';
+import { IdMap } from '../../kernel/id-map.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { Entry, RaftMessage, Ready, ReadState, Snapshot, SoftState } from '../../raft/message.ts';
 import type { RaftNode } from '../../raft/node.ts';
@@ -40,7 +41,7 @@ export class RaftDriver {
   private commitCause = 0;
   private commitIndex = 0;
   /** Leader only: commit events by index, kept until the entry is applied. */
-  private readonly committedEvents = new Map<number, number>();
+  private readonly committedEvents = new IdMap<number>();
   private readonly origin: number;
   /** When the current disk write began. */
   private busySinceMs = 0;

@@ -29,12 +29,12 @@ export function apiserverMetrics(
   const families = [
     ...processFamilies(host, startedMs),
     ...requestFamilies(pipeline),
-    inflightFamily(pipeline.inFlightRequests),
+    inflightFamily(pipeline.inFlightRequests.values()),
     ...objectFamilies(hub, table),
     etcdFamily(etcd, table),
   ];
   if (version !== undefined) families.push(buildFamily(version));
-  if (flowControl !== undefined) families.push(...flowFamilies(flowControl, pipeline.inFlightRequests));
+  if (flowControl !== undefined) families.push(...flowFamilies(flowControl, pipeline.inFlightRequests.values()));
   return families;
 }
 
@@ -78,7 +78,7 @@ function requestFamilies({ answered }: Pipeline): readonly Family[] {
 
 const isLong = ({ info }: RequestContext): boolean => info.verb === 'watch' || connecting.has(info.subresource);
 
-function inflightFamily(inFlightRequests: ReadonlySet<RequestContext>): Family {
+function inflightFamily(inFlightRequests: readonly RequestContext[]): Family {
   const now = { mutating: 0, readOnly: 0 };
   for (const passage of inFlightRequests)
     if (!isLong(passage)) now[['get', 'list'].includes(passage.info.verb) ? 'readOnly' : 'mutating']++;
@@ -92,7 +92,7 @@ function inflightFamily(inFlightRequests: ReadonlySet<RequestContext>): Family {
 
 // ---------------------------------------------------------------- priority and fairness
 
-function flowFamilies(flowControl: FlowControl, inFlightRequests: ReadonlySet<RequestContext>): readonly Family[] {
+function flowFamilies(flowControl: FlowControl, inFlightRequests: readonly RequestContext[]): readonly Family[] {
   const dispatched = new Counter();
   const rejected = new Counter();
   for (const [key, times] of flowControl.admissions.counts) {

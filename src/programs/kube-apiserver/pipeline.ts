@@ -5,6 +5,7 @@ import { ApiError } from '../../client/api-error.ts';
 import type { Status } from '../../api/meta/object.ts';
 import { PlainError } from '../../kernel/plain-error.ts';
 import type { EventId, Host } from '../../kernel/host.ts';
+import { IdMap } from '../../kernel/id-map.ts';
 import type { Task } from '../../kernel/task.ts';
 import type { HttpRequest, HttpResponse } from '../../wire/http.ts';
 import { Histogram, latencyBounds } from '../../wire/metrics.ts';
@@ -56,7 +57,7 @@ export class Pipeline {
   private readonly host: Host;
   /** Latency in seconds of requests that were admitted or timed out in a queue. See metrics.ts. */
   readonly answered = new Histogram((bucket) => latencyBounds[bucket] ?? Infinity);
-  readonly inFlightRequests = new Set<RequestContext>();
+  readonly inFlightRequests = new IdMap<RequestContext>();
 
   constructor(private readonly parts: PipelineParts) {
     this.host = parts.host;
@@ -86,13 +87,13 @@ export class Pipeline {
       seated: undefined,
       warnings: [],
     };
-    this.inFlightRequests.add(context);
+    this.inFlightRequests.set(received, context);
     try {
       return this.answer(context, yield* this.pass(context, peer));
     } catch (error) {
       return this.answer(context, this.refuse(context, error));
     } finally {
-      this.inFlightRequests.delete(context);
+      this.inFlightRequests.delete(received);
       // Release the seats even if the client has disconnected.
       if (context.seated !== undefined) this.parts.flowControl?.leave(context.seated);
     }
