@@ -90,8 +90,8 @@ const PodTile = memo(function PodTile({ pod, x, y, w, h, mode, isLost }: TilePro
   const machine = useMachineLight(pod.node);
   const isCalm = useReducedMotion() === true || mode === 'mark';
   const { colour, isFilled, sign } = podLook(pod);
-  const hasName = mode !== 'mark' && !(mode === 'chip' && sign === 'cross');
-  const hasRoomForSign = !hasName || h > 60 || w > 104;
+  const hasName = mode !== 'mark';
+  const hasRoomForSign = !hasName || h > 60 || w > 104 || (sign === 'cross' && mode !== 'tile');
   const stateWord = (): string => {
     if (isLost) return word(pod.mark === 'terminating' ? 'pod.lostDeleted' : 'pod.lost');
     if (pod.node === '') return word('pod.waiting');
@@ -107,6 +107,7 @@ const PodTile = memo(function PodTile({ pod, x, y, w, h, mode, isLost }: TilePro
       className={css.pod}
       data-mode={mode}
       data-short={h < 60}
+      data-one-line={mode === 'low' || (mode === 'chip' && h < 30)}
       data-mark={pod.mark}
       data-node={pod.node}
       data-lost={isLost}
