@@ -1,5 +1,5 @@
 // HTTP caching: ETags, conditional requests and content-addressed URLs.
-import { formatTime, months, weekdays } from '../api/meta/time.ts';
+import { civilTime, formatTime, fromCivil, rfc1123 } from '../api/meta/time.ts';
 import type { HttpRequest, HttpResponse } from './http.ts';
 import { digest } from './tls-handshake.ts';
 
@@ -51,20 +51,13 @@ export function serveHashed(
   });
 }
 
-const dayMs = 86_400_000;
-
 /** `Thu, 01 Jan 2026 00:00:00 GMT` */
 function httpTime(ms: number, zone = 'GMT'): string {
-  const text = formatTime(ms);
-  const day = weekdays[(Math.floor(ms / dayMs) + 4) % 7] as string;
-  return `${day}, ${text.slice(8, 10)} ${months[Number(text.slice(5, 7)) - 1] as string} ${text.slice(0, 4)} ${text.slice(11, 19)} ${zone}`;
+  return rfc1123(formatTime(ms)).replace('+0000', zone);
 }
 
-/** The same day of the next year. */
+/** The same day of the next year. 29 February becomes 1 March, as in Go. */
 function aYearAfter(ms: number): number {
-  const text = formatTime(ms);
-  const year = Number(text.slice(0, 4));
-  const leap = (each: number): boolean => (each % 4 === 0 && each % 100 !== 0) || each % 400 === 0;
-  const passesLeapDay = text.slice(5) < '02-29T24' ? leap(year) : leap(year + 1);
-  return ms + (passesLeapDay ? 366 : 365) * dayMs;
+  const { year, month, day, hour, minute, second } = civilTime(ms);
+  return fromCivil(year + 1, month, day, hour, minute, second);
 }

@@ -38,7 +38,6 @@ const sleep = applet('sleep', function* (host, args) {
 export function formatDate(ms: number, format: string): string {
   const civil = civilTime(ms);
   const two = (n: number): string => String(n).padStart(2, '0');
-  const weekday = weekdays[(((Math.floor(ms / 86_400_000) + 4) % 7) + 7) % 7] as string;
   const table: Record<string, string> = {
     Y: String(civil.year),
     m: two(civil.month),
@@ -46,7 +45,7 @@ export function formatDate(ms: number, format: string): string {
     H: two(civil.hour),
     M: two(civil.minute),
     S: two(civil.second),
-    a: weekday,
+    a: weekdays[civil.weekday] as string,
     b: months[civil.month - 1] as string,
     e: String(civil.day).padStart(2),
     Z: 'UTC',
