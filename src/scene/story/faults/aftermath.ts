@@ -12,6 +12,8 @@ import { etcdAfter } from './etcd-group.ts';
 
 /** The story ends after this long without news. It is longer than the 50 s in which a silent node is noticed. */
 const quietMs = 65_000;
+/** Nodes that fall silent together turn NotReady within one heartbeat period and one check of the controller. */
+const togetherMs = 15_000;
 /** Programs whose absence `story.json` explains, under `without.<name>`. */
 const explained = ['etcd', 'kube-apiserver', 'kubelet', 'containerd', 'kube-proxy', 'calico-node'];
 
@@ -22,6 +24,8 @@ export class Aftermath extends Teller {
   private readonly subject: readonly Thing[];
   /** The process that was killed or frozen; '' for other faults. */
   private readonly process: string;
+  /** The nodes that turned NotReady after the first one. They share one step. */
+  private readonly moreNotReady: Thing[] = [];
 
   constructor(root: TraceEvent, context: StoryContext, { sentence, level }: Moment, remedy: Offer | undefined) {
     super(root, context);
@@ -53,10 +57,13 @@ export class Aftermath extends Teller {
       this.remedy = undefined;
       this.tell(event, 'effects', key, { program, node: shortMachine(event.machine) }, this.subject);
     }
+    if (this.moreNotReady.length > 0 && event.atMs > this.latestMs + togetherMs)
+      this.tell(event, 'effects', 'effects.more-not-ready', { count: this.moreNotReady.length }, this.moreNotReady.splice(0));
     if (event.atMs > this.latestMs + quietMs) this.finish(this.outcome, {}, this.remedy);
   }
 
   override moment(event: TraceEvent, { lane, level, sentence }: Moment): void {
+    if (sentence.key === 'moment.node-not-ready' && !this.once('not-ready')) this.moreNotReady.push(...this.thingsOf(event, sentence));
     if (lane === 'input' || lane === 'fault' || !this.once(`${sentence.key} ${sentence.params['lease'] ?? ''}`)) return;
     if (level === 'bad') this.once('harm');
     const { key, params } = sentence;

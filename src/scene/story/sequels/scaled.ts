@@ -48,7 +48,11 @@ export class Scaled extends WorkloadSequel {
       const { count, wanted } = decision;
       this.surplus = count;
       this.control(event, 'compare', 'scale.surplus', { count, wanted, there: wanted + count }, 'fewer-pods');
-    }
+    } else if (decision.says === 'create' && decision.kind === 'Pod' && teller.once('missing')) {
+      this.pods.wanted = 1;
+      this.control(event, 'compare', 'scale.next-number', { name: decision.name }, 'object', { kind: 'Pod', name: decision.name });
+    } else if (decision.says === 'delete-surplus' && teller.once('surplus'))
+      this.control(event, 'compare', 'scale.highest-number', { name: decision.name }, 'fewer-pods', { count: 1 });
   }
 
   override changed(event: TraceEvent, change: ObjectChange): void {
@@ -95,13 +99,10 @@ export class Scaled extends WorkloadSequel {
     if (!this.teller.has('missing') && !this.teller.has('surplus')) return;
     if (this.teller.has('missing') && !this.teller.has('report.ready')) return;
     this.teller.tell(event, 'report', 'report.all', { count: this.wanted }, [this.controllers]);
-    const { name } = this.request;
-    if (this.isDown)
-      this.teller.finish(
-        'scaled-down',
-        {},
-        this.offer('scale', { name, count: this.wanted + 2 }, `kubectl scale deployment ${name} --replicas=${this.wanted + 2}`),
-      );
-    else this.teller.finish('scaled-up', {}, this.offer('scale', { name, count: 2 }, `kubectl scale deployment ${name} --replicas=2`));
+    const { name, kind } = this.request;
+    const count = this.isDown ? this.wanted + 2 : 2;
+    const next = this.offer('scale', { name, count }, `kubectl scale ${kind.toLowerCase()} ${name} --replicas=${count}`);
+    if (kind === 'StatefulSet') this.teller.finish('scaled-stateful', {}, next);
+    else this.teller.finish(this.isDown ? 'scaled-down' : 'scaled-up', {}, next);
   }
 }

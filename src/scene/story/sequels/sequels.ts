@@ -32,10 +32,8 @@ export function sequelOf(teller: Teller, request: Request, line: string): Sequel
     if (resource === 'pods' && needsScheduler(request)) return new NewPod(teller, request);
     return resource === 'services' && leadsToPods(request) ? new NewService(teller, request) : new PlainObject(teller, request);
   }
-  if (resource === 'deployments') {
-    const change = changeOf(teller, request);
-    if (change !== undefined) return new change(teller, request);
-  }
+  if (resource === 'deployments') return new (changeOf(teller, request) ?? PlainObject)(teller, request);
+  if (resource === 'statefulsets' && changeOf(teller, request) === Scaled) return new Scaled(teller, request);
   return new PlainObject(teller, request);
 }
 

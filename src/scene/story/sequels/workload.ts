@@ -94,9 +94,9 @@ export abstract class WorkloadSequel extends Sequel {
   }
 }
 
-/** The spec of the Deployment that a request is about, as etcd has it now. */
-export function storedSpec({ context }: Teller, { namespace, name }: Request): Deployment['spec'] | undefined {
-  return (context.keys.at(`/registry/deployments/${namespace}/${name}`, Infinity) as Deployment | undefined)?.spec;
+/** The spec of the Deployment or StatefulSet that a request is about, as etcd has it now. */
+export function storedSpec({ context }: Teller, { resource, namespace, name }: Request): Deployment['spec'] | undefined {
+  return (context.keys.at(`/registry/${resource}/${namespace}/${name}`, Infinity) as Deployment | undefined)?.spec;
 }
 
 export const isWhole = ({ status }: Workload, wanted: number): boolean =>
