@@ -21,6 +21,7 @@ test('a cloud hides its masters, builds a load balancer, and says that it ignore
 
   await terrarium.applyText(service);
   expect((await terrarium.readStory()).at(-1)).toBe('The cloud has built a load balancer for it, at 203.0.113.10.');
+  await expect(page.getByText('kubectl apply -f my.yaml').first()).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(page.locator('[data-object="Service/web"]')).toContainText('LoadBalancer 203.0.113.10');
   await terrarium.machine('cloud-lb').click();

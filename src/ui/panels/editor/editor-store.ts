@@ -63,9 +63,16 @@ export function useEditor<T>(select: (state: EditorState) => T): T {
 let timer: ReturnType<typeof setTimeout> | undefined;
 let asked = 0;
 
+/** An example counts as replaced when the name of its first object is gone. */
+function replacesExample(file: string, text: string): boolean {
+  const names = (yaml: string): readonly string[] => yaml.match(/\bname: [\w.-]+/g) ?? [];
+  const [first] = names(examples[file] ?? '');
+  return first !== undefined && !names(text).includes(first);
+}
+
 /** The person typed. Checked after a pause. */
 export function editText(text: string): void {
-  editorStore.setState({ text });
+  editorStore.setState(({ file }) => ({ text, file: replacesExample(file, text) ? 'my.yaml' : file }));
   clearTimeout(timer);
   timer = setTimeout(() => void check(), 250);
 }
