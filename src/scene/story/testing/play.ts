@@ -32,6 +32,8 @@ export function parseAction(text: string): Command {
       return { do: 'traffic', name: 'client', target: what, ratePerSecond: Number(more) };
     case 'fill':
       return { do: 'fill-disk', machine, folder: more, full: true };
+    case 'big-file':
+      return { do: 'big-file', machine, exists: true };
     case 'limit':
       return { do: 'limit-pulls', machine, on: true };
     case 'skew':
