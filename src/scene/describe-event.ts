@@ -2,6 +2,7 @@
 import type { KernelEvent, TraceEvent } from '../kernel/world.ts';
 import type { ClientEvent } from '../client/events.ts';
 import type { CalicoEvent } from '../programs/calico/events.ts';
+import type { ClusterAutoscalerEvent } from '../programs/cluster-autoscaler/events.ts';
 import type { ContainerdEvent } from '../programs/containerd/events.ts';
 import type { EtcdEvent } from '../programs/etcd/events.ts';
 import type { GatewayEvent } from '../programs/gateway/events.ts';
@@ -21,6 +22,7 @@ export type TracedEvent =
   | KernelEvent
   | ClientEvent
   | CalicoEvent
+  | ClusterAutoscalerEvent
   | ContainerdEvent
   | EtcdEvent
   | GatewayEvent

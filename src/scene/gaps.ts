@@ -6,6 +6,8 @@ export interface Gap {
   readonly wanted: number;
   /** For a Deployment: the replicas of its ReplicaSets. Otherwise: its pods that have neither ended nor been deleted. */
   readonly present: number;
+  /** Of its pods, or those of its ReplicaSets: how many are present and not ready. */
+  readonly unready: number;
   /** A Deployment whose pods belong to several ReplicaSets. It may then have more or fewer pods than it wants. */
   readonly isRolling: boolean;
 }
@@ -16,20 +18,27 @@ export interface Gap {
  */
 export function computeGaps(objects: readonly ObjectRecord[], pods: Iterable<PodRecord>): readonly Gap[] {
   const owned = new Map<string, number>();
-  const add = (owner: ObjectRecord['owner'], count: number): void => {
-    if (owner !== null) owned.set(owner.uid, (owned.get(owner.uid) ?? 0) + count);
+  const add = (counts: Map<string, number>, owner: ObjectRecord['owner'], count: number): void => {
+    if (owner !== null) counts.set(owner.uid, (counts.get(owner.uid) ?? 0) + count);
   };
   const rolling = new Set<string>();
   for (const { owner, wantedPods = 0 } of objects) {
     if (owner === null || wantedPods === 0) continue;
     if (owned.has(owner.uid)) rolling.add(owner.uid);
-    add(owner, wantedPods);
+    add(owned, owner, wantedPods);
   }
-  for (const { owner, mark, phase } of pods) if (mark !== 'terminating' && phase !== 'Succeeded' && phase !== 'Failed') add(owner, 1);
+  const unready = new Map<string, number>();
+  for (const { owner, mark, phase } of pods) {
+    if (mark === 'terminating' || phase === 'Succeeded' || phase === 'Failed') continue;
+    add(owned, owner, 1);
+    if (mark !== 'ready') add(unready, owner, 1);
+  }
+  for (const { owner, uid } of objects) add(unready, owner, unready.get(uid) ?? 0);
   return objects
     .flatMap((object) => {
       const { uid, wantedPods: wanted } = object;
-      return wanted === undefined ? [] : { object, wanted, present: owned.get(uid) ?? 0, isRolling: rolling.has(uid) };
+      if (wanted === undefined) return [];
+      return { object, wanted, present: owned.get(uid) ?? 0, unready: unready.get(uid) ?? 0, isRolling: rolling.has(uid) };
     })
     .sort((a, b) => b.object.createdMs - a.object.createdMs);
 }

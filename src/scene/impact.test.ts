@@ -47,9 +47,9 @@ describe('one master', () => {
       const objects = records().filter((each) => each.table === 'object');
       return computeGaps(objects, pods('')).find(({ object }) => object.name === 'web');
     };
-    expect(web()).toMatchObject({ wanted: 3, present: 3, isRolling: false });
+    expect(web()).toMatchObject({ wanted: 3, present: 3, unready: 0, isRolling: false });
     act('kubectl set image deployment/web nginx=nginx:1.99', 5);
-    expect(web()).toMatchObject({ wanted: 3, present: 4, isRolling: true });
+    expect(web()).toMatchObject({ wanted: 3, present: 4, unready: 1, isRolling: true });
   });
 
   test('without the scheduler a new pod gets no node', () => {
@@ -57,6 +57,12 @@ describe('one master', () => {
     act('freeze m-k8s/kube-scheduler', 0);
     act('kubectl run waits --image=nginx', 10);
     expect(pods('waits')).toMatchObject([{ node: '' }]);
+  });
+
+  test('a killed kubelet comes back', () => {
+    expect(forecast('process:w2-k8s/kubelet')).toContain('A killed process is restarted soon');
+    act('kill w2-k8s/kubelet', 15);
+    expect(records().find(({ id }) => id === 'process:w2-k8s/kubelet')).toMatchObject({ state: 'running', incarnation: 2 });
   });
 
   test('without its kubelet a node turns NotReady within a minute', () => {

@@ -16,7 +16,10 @@ export function selects(object: ObjectRecord | undefined, pod: PodRecord): boole
 /** What the cluster would lose with a machine, a process or a pod, the most important first. Keys are those of `story.json`. */
 export function forecastLoss(records: readonly SceneRecord[], lost: MachineRecord | ProcessRecord | PodRecord): readonly Sentence[] {
   if (lost.table === 'pod') return [...forecastSuccessor(lost), ...forecastServices(records, (pod) => pod.id === lost.id)];
-  if (lost.table === 'process') return lost.state === 'running' ? forecastProcess(records, lost) : [];
+  if (lost.table === 'process') {
+    const losses = lost.state === 'running' ? forecastProcess(records, lost) : [];
+    return losses.length === 0 ? [] : [...losses, forecast('restarted')];
+  }
   if (!lost.on) return [];
   const outside = forecastOutside(lost);
   if (outside !== undefined) return [outside];
@@ -87,8 +90,9 @@ function forecastServices(records: readonly SceneRecord[], isLost: (pod: PodReco
 }
 
 /** Whether a deleted pod comes back. It says nothing of other owners, such as a Job that may have finished. */
-function forecastSuccessor({ owner, isStatic, mark }: PodRecord): readonly Sentence[] {
+function forecastSuccessor({ owner, isStatic, mark, phase }: PodRecord): readonly Sentence[] {
   if (isStatic) return [forecast('static-pod')];
+  if (phase === 'Succeeded' || phase === 'Failed') return [];
   if (owner === null) return [forecast('bare-pod')];
   const replaces = ['ReplicaSet', 'StatefulSet', 'DaemonSet', 'ReplicationController'].includes(owner.kind);
   return replaces && mark !== 'terminating' ? [forecast('replaced', { kind: owner.kind, name: owner.name })] : [];

@@ -4,6 +4,7 @@ import type { Deployment } from '../api/generated/apps-v1.ts';
 import type { Node, Pod } from '../api/generated/core-v1.ts';
 import type { EventId } from '../kernel/host.ts';
 import type { TraceEvent } from '../kernel/world.ts';
+import { pressureOf } from './folds/objects.ts';
 import type { ObjectChange } from './folds/etcd.ts';
 import type {} from './folds/stored-object.ts';
 import { sentence, type Sentence } from './sentences.ts';
@@ -148,6 +149,9 @@ export class Moments {
       case 'controller.node-silent':
         this.add(event, 'node', 'bad', sentence('moment.node-silent', { node: data.node }));
         break;
+      case 'autoscaler.scale-up':
+        this.add(event, 'node', 'info', sentence('moment.scale-up', { from: data.from, to: data.to }));
+        break;
       case 'net.dropped': {
         const policies = data.policies.join(', ');
         const key = `${event.machine} ${policies}`;
@@ -245,6 +249,7 @@ export class Moments {
     switch (parts.resource) {
       case 'nodes':
         this.node(event, parts.name, after as Node | null);
+        if (before !== null && after !== null) this.pressure(event, parts.name, after as Node, before as Node);
         break;
       case 'pods':
         this.podChanged(event, `${parts.namespace}/${parts.name}`, after as Pod | null, before as Pod | null);
@@ -280,6 +285,13 @@ export class Moments {
     else if (before === 'True') this.add(event, 'node', 'bad', sentence('moment.node-not-ready', { node: name }));
   }
 
+  private pressure(event: TraceEvent, node: string, after: Node, before: Node): void {
+    const [now, was] = [pressureOf(after), pressureOf(before)];
+    if (now === was) return;
+    if (now !== undefined) this.add(event, 'node', 'bad', sentence('moment.node-pressure', { node, pressure: now }));
+    else if (was !== undefined) this.add(event, 'node', 'good', sentence('moment.node-relieved', { node, pressure: was }));
+  }
+
   private podChanged(event: TraceEvent, name: string, pod: Pod | null, before: Pod | null): void {
     if (pod === null) {
       this.pods.delete(name);
@@ -300,7 +312,9 @@ export class Moments {
     const known = this.pods.get(name);
     if (known === undefined && !failing) return;
     const state = known ?? { status: '', toldMs: -Infinity, failing: false };
-    if (failing && !state.failing && event.atMs - state.toldMs > samePodMs) {
+    // A node under pressure can refuse dozens of pods in a row. One mark stands for them.
+    const isNews = (): boolean => status !== 'Evicted' || this.once(`refused ${pod.spec?.nodeName ?? ''}`, event.atMs);
+    if (failing && !state.failing && event.atMs - state.toldMs > samePodMs && isNews()) {
       this.add(event, 'pod', 'bad', sentence('moment.pod-failing', { pod: name, status }));
       state.toldMs = event.atMs;
     }

@@ -24,13 +24,16 @@ export function reasonFor({ machines, nodes, pods, processes }: Tables, id: stri
   if (machine.provider !== undefined && machine.role === 'master') return reason('managed');
   if (machine.role !== 'master' && machine.role !== 'worker') return reason('outside');
   const node = nodes.get(machine.name);
+  if (node?.ready === 'True' && node.pressure !== undefined) return reason(`node-${node.pressure}`);
   return reason(node === undefined ? 'no-node' : `node-${node.ready}`);
 }
 
 function reasonForPod(pod: PodRecord, node: NodeRecord | undefined): Sentence {
   if (node?.ready === 'Unknown') return reason(pod.mark === 'terminating' ? 'pod-unconfirmed' : 'pod-silent', { node: pod.node });
   if (pod.node === '') return reason('pod-unscheduled');
-  if (pod.mark === 'failing' && /Image/.test(pod.status)) return reason('pod-image');
+  if (pod.status === 'Evicted') return reason('pod-evicted', { node: pod.node });
+  const unpulled = pod.containers.find((container) => container.reason.includes('Image'));
+  if (pod.mark === 'failing' && unpulled !== undefined) return reason('pod-image', { image: unpulled.image });
   if (pod.mark === 'ready' && pod.owner !== null)
     return reason('pod-owned', { kind: pod.owner.kind, name: pod.owner.name, node: pod.node });
   return reason(`pod-${pod.mark === 'pending' ? 'creating' : pod.mark}`, { node: pod.node, status: pod.status });

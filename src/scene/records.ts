@@ -59,6 +59,8 @@ export interface NodeRecord {
   readonly ready: 'True' | 'False' | 'Unknown';
   /** NotReady because no network plugin runs yet, as on every node that joins. */
   readonly waitsForNetwork: boolean;
+  /** Present while the kubelet reports that it is short of disk or memory. */
+  readonly pressure?: 'DiskPressure' | 'MemoryPressure';
   readonly unschedulable: boolean;
   readonly taints: readonly string[];
   readonly conditions: readonly { readonly type: string; readonly status: string; readonly reason: string; readonly message: string }[];
@@ -78,7 +80,7 @@ export interface PodRecord {
   readonly node: string;
   readonly ip: string;
   readonly phase: 'Pending' | 'Running' | 'Succeeded' | 'Failed' | 'Unknown';
-  /** The STATUS column of `kubectl get pods`. */
+  /** The STATUS column of `kubectl get pods`, but `Evicted` also where kubectl prints how the evicted container ended. */
   readonly status: string;
   readonly mark: 'pending' | 'creating' | 'running' | 'ready' | 'failing' | 'terminating' | 'done';
   readonly readyContainers: number;

@@ -114,6 +114,9 @@ export interface SentenceParams {
   'moment.dropped': { node: string; source: string; target: string; policies: string };
   'moment.node-silent': { node: string };
   'moment.node-not-ready': { node: string };
+  'moment.node-pressure': { node: string; pressure: string };
+  'moment.node-relieved': { node: string; pressure: string };
+  'moment.scale-up': { from: number; to: number };
   'moment.node-ready': { node: string };
   'moment.pod-failing': { pod: string; status: string };
   'moment.pod-recovered': { pod: string };

@@ -1,4 +1,5 @@
 // The records of a stored Node and of any other object but a Pod.
+import { isConditionTrue } from '../../api/meta/conditions.ts';
 import type { Node } from '../../api/generated/core-v1.ts';
 import { parseTime } from '../../api/meta/time.ts';
 import type { NodeRecord, ObjectRecord } from '../records.ts';
@@ -34,6 +35,9 @@ export function objectRecord(
   };
 }
 
+export const pressureOf = (node: Node): NodeRecord['pressure'] =>
+  (['DiskPressure', 'MemoryPressure'] as const).find((type) => isConditionTrue(node.status?.conditions, type));
+
 export function nodeRecord(
   name: string,
   node: Node,
@@ -43,6 +47,7 @@ export function nodeRecord(
   const { cpuMilli, memoryBytes } = resourcesOf(node.status?.allocatable ?? node.status?.capacity);
   const conditions = node.status?.conditions ?? [];
   const ready = conditions.find((condition) => condition.type === 'Ready')?.status;
+  const pressure = pressureOf(node);
   return {
     table: 'node',
     id: `node:${name}`,
@@ -50,6 +55,7 @@ export function nodeRecord(
     machine: name,
     ready: ready === 'True' || ready === 'Unknown' ? ready : 'False',
     waitsForNetwork: conditions.some(({ message }) => message?.includes('NetworkPluginNotReady') === true),
+    ...(pressure === undefined ? {} : { pressure }),
     unschedulable: node.spec?.unschedulable === true,
     taints: (node.spec?.taints ?? []).map(
       (taint) => `${taint.key}${taint.value === undefined || taint.value === '' ? '' : `=${taint.value}`}:${taint.effect}`,

@@ -111,7 +111,7 @@ export function podRecord(pod: Pod, uid: string, epochMs: number): PodRecord {
     if (status?.ready === true) readyContainers++;
     return { name, image: image ?? '', ...stateOf(status) };
   });
-  const status = podStatusText(pod) || 'Unknown';
+  const status = pod.status?.reason === 'Evicted' ? 'Evicted' : podStatusText(pod) || 'Unknown';
   const owner = meta.ownerReferences?.find((each) => each.controller === true) ?? meta.ownerReferences?.[0];
   const mirror = meta.annotations?.['kubernetes.io/config.mirror'] !== undefined;
   return {

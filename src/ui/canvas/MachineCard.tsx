@@ -30,7 +30,7 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
   const node = useScene(
     useShallow((scene) => {
       const record = scene.nodes.get(name);
-      return record && { ready: record.ready, unschedulable: record.unschedulable };
+      return record && { ready: record.ready, unschedulable: record.unschedulable, pressure: record.pressure };
     }),
   );
   const hasPods = useScene((scene) => (scene.podsByNode.get(name)?.length ?? 0) > 0);
@@ -57,7 +57,8 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
   const state = isNoNode && machine.on ? 'ready' : seen;
   const daysAhead = machine.on ? Math.round((machine.skewMs ?? 0) / 86_400_000) : 0;
   const isCordoned = node?.unschedulable === true && state === 'ready';
-  const health = isCordoned ? 'cordoned' : state;
+  const pressure = state === 'ready' ? node?.pressure : undefined;
+  const health = isCordoned || pressure !== undefined ? 'limited' : state;
   const trouble = daysAhead > 0 ? 'clock' : health;
   const stateWord = (): string => {
     if (machine.on && isCutOff) return word('cutOff');
@@ -65,6 +66,7 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
     // A powered-off machine still shows its last known node status.
     if (!machine.on && node !== undefined && box.w > 230) return word(node.ready === 'True' ? 'offSeenReady' : 'offNotReady');
     if (isManaged && machine.on) return word('managed');
+    if (pressure !== undefined) return word(pressure);
     if (isCordoned) return t('machine.cordoned');
     return t(`machine.${state}`);
   };

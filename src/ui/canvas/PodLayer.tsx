@@ -48,7 +48,7 @@ export function PodLayer() {
       const state = scene.store.getState();
       const areas = [...state.podsByNode].flatMap(([node, pods]) => {
         const area = podArea(layout, state, node);
-        if (area === undefined || pods.length === 0) return [];
+        if (area === undefined || pods.length === 0 || node === '') return [];
         const grid = gridFor(area, slotsOf(state, node));
         return isPainted(isCrowded(state), grid) ? [{ area, pods, grid }] : [];
       });

@@ -38,12 +38,15 @@ const Tiles = memo(function Tiles({
     if (area === undefined || (pods.length === 0 && !ghosts.has(node))) return [];
     return [{ node, pods, area, grid: gridFor(area, slotsOf({ podsByNode, ghosts }, node)) }];
   });
-  const drawn = areas.filter(({ grid }) => !isPainted(crowded, grid));
+  // Waiting pods that have no room for their names are counted instead.
+  const queue = areas.find(({ node, grid }) => node === '' && (grid.mode === 'mark' || isPainted(crowded, grid)));
+  const drawn = areas.filter((each) => each !== queue && !isPainted(crowded, each.grid));
   return (
     <LazyMotion features={loadMotion} strict>
       <div className={css.pods}>
+        {queue !== undefined && <WaitingPods pods={queue.pods} area={queue.area} />}
         {areas
-          .filter(({ grid }) => isPainted(crowded, grid))
+          .filter(({ node, grid }) => node !== '' && isPainted(crowded, grid))
           .map(({ node, pods, area }) => (
             <PaintedPods key={node} node={node} pods={pods} area={area} />
           ))}
@@ -136,6 +139,24 @@ interface PaintedProps {
   readonly node: string;
   readonly pods: readonly PlacedPod[];
   readonly area: Rect;
+}
+
+/** The number of pods without a node. A click opens one of them. */
+function WaitingPods({ pods, area }: Omit<PaintedProps, 'node'>) {
+  const { t } = useTranslation('picture');
+  const count = pods.length;
+  if (count === 0) return null;
+  return (
+    <button
+      type="button"
+      className={css.waiting}
+      style={{ left: area.x, top: area.y, maxWidth: area.w }}
+      data-pods={count}
+      {...podHandlers(() => pods[0])}
+    >
+      {area.w < 200 ? t('waitingShort', { pods: count }) : t('waiting', { count })}
+    </button>
+  );
 }
 
 /** PodLayer paints the marks. This component adds their labels and click handling. */

@@ -47,12 +47,9 @@ export function createPalette(scene: SceneState, selected: string | undefined, l
   };
 }
 
-/** More than a node can run. Only the pods that wait for a node exceed it, and by then they cover each other. */
-const maxMarks = 400;
-
 /** Paints the marks of one area, in the coordinates of the picture. */
 export function paintPods(paint: CanvasRenderingContext2D, pods: readonly PlacedPod[], grid: PodGrid, area: Rect, palette: Palette): void {
-  for (const pod of pods.slice(0, maxMarks)) paintMark(paint, palette.lookOf(pod), slotRect(grid, pod.slot, area), palette);
+  for (const pod of pods) paintMark(paint, palette.lookOf(pod), slotRect(grid, pod.slot, area), palette);
 }
 
 function paintMark(paint: CanvasRenderingContext2D, { colour, isFilled, sign }: PodLook, { x, y, w, h }: Rect, { token }: Palette): void {

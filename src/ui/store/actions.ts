@@ -124,6 +124,15 @@ export async function runMenuEntry({ actions: [first, ...rest], shellLine }: Men
   for (const action of rest) await send(action);
 }
 
+/** Runs a pod that takes all the memory that the node has for pods. */
+export function exhaustMemory(node: string, bytes: number): void {
+  const place = `--overrides='{"spec":{"nodeName":"${node}"}}'`;
+  const stress = `stress --vm 1 --vm-bytes ${Math.floor(bytes / 2 ** 20)}M`;
+  const earlier = [...scene.store.getState().pods.values()].map(({ name }) => Number(/^greedy-(\d+)$/.exec(name)?.[1] ?? 0));
+  const name = `greedy-${earlier.reduce((a, b) => Math.max(a, b), 0) + 1}`;
+  void runLine(`kubectl run ${name} --image=polinux/stress ${place} --command -- ${stress}`);
+}
+
 export function deletePod(pod: PodRecord): void {
   void runAndTell(`kubectl delete pod ${pod.name} -n ${pod.namespace} --wait=false`);
 }

@@ -79,6 +79,7 @@ function machineActions({ name, role, on }: MachineRecord): ThingActions {
       (isNode || role === 'client') && plain(t('menu.terminal'), openTerminal),
       node !== undefined && plain(t(node.unschedulable ? 'menu.uncordon' : 'menu.cordon'), () => act.cordon(name, !node.unschedulable)),
       node !== undefined && plain(t('menu.drain'), () => act.drain(name)),
+      node !== undefined && on && danger(t('menu.exhaustMemory'), () => act.exhaustMemory(name, node.capacity.memoryBytes)),
       { label: t('menu.cutTo'), items: others.map((other) => danger(other, () => act.cut(name, other))) },
       isNode && plain(t(isChosen ? 'menu.unchoose' : 'menu.choose'), () => toggleChosen(name)),
       ...faultItems(name, role, on),

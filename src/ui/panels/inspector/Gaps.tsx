@@ -15,9 +15,10 @@ export function Gaps({ uid }: { readonly uid?: string }) {
   const all = computeGaps([...objects.values()], pods.values());
   const gaps =
     uid === undefined ? all : [...all.filter(({ object }) => object.uid === uid), ...all.filter(({ object }) => object.owner?.uid === uid)];
-  const work = ({ wanted, present, isRolling }: Gap): string => {
+  const work = ({ wanted, present, unready, isRolling }: Gap): string => {
     if (isRolling) return t('roll');
-    return wanted === present ? t('none') : t(wanted > present ? 'add' : 'remove', { pods: Math.abs(wanted - present) });
+    if (wanted !== present) return t(wanted > present ? 'add' : 'remove', { pods: Math.abs(wanted - present) });
+    return unready > 0 ? t('wait', { pods: unready }) : t('none');
   };
   return (
     <table className={css.gaps} data-gaps>
@@ -31,7 +32,7 @@ export function Gaps({ uid }: { readonly uid?: string }) {
       </thead>
       <tbody>
         {gaps.slice(0, maxRows).map((gap) => (
-          <tr key={gap.object.id} data-open={gap.wanted !== gap.present || gap.isRolling}>
+          <tr key={gap.object.id} data-open={gap.wanted !== gap.present || gap.isRolling || gap.unready > 0}>
             <td>
               <button type="button" className={panels.link} onClick={() => select(gap.object.id)}>
                 {gap.object.kind} {gap.object.name}

@@ -60,8 +60,15 @@ interface EventTarget {
   readonly name?: string;
 }
 
+interface EventsProps extends Required<EventTarget> {
+  /** Shows only the last few warnings and what the cluster autoscaler says, and nothing if there are none. */
+  readonly troublesOnly?: boolean;
+}
+
+const isTrouble = ({ type, reason = '' }: EventObject): boolean => type === 'Warning' || reason.endsWith('ScaleUp');
+
 /** Kubernetes' own Events about an object, as the API server keeps them. */
-export function Events({ kind, namespace, name }: { readonly kind: string; readonly namespace: string; readonly name: string }) {
+export function Events({ kind, namespace, name, troublesOnly = false }: EventsProps) {
   const answer = useAnswer<{ readonly keys: readonly { readonly key: string; readonly value: unknown; readonly revision?: number }[] }>({
     query: 'etcd-keys',
     prefix: `/registry/events/${namespace === '' ? 'default' : namespace}/${name}.`,
@@ -71,12 +78,12 @@ export function Events({ kind, namespace, name }: { readonly kind: string; reado
     .map((each) => each.value as EventObject)
     .filter((event) => {
       const target = event.regarding ?? event.involvedObject;
-      return target?.kind === kind && target.name === name;
+      return target?.kind === kind && target.name === name && (!troublesOnly || isTrouble(event));
     });
-  if (events.length === 0) return <Nothing />;
+  if (events.length === 0) return troublesOnly ? null : <Nothing />;
   return (
     <ul className={css.list}>
-      {events.slice(-60).map((event) => (
+      {events.slice(troublesOnly ? -3 : -60).map((event) => (
         <li key={event.metadata?.name} data-type={event.type}>
           <strong>{event.reason}</strong> {event.note ?? event.message}
           <small>
@@ -118,11 +125,13 @@ export function Why({ of }: { readonly of: string }) {
   const say = useSay();
   const steps = useAnswer<readonly WhyStep[]>({ query: 'why', of });
   const reason = useScene((scene) => say(reasonFor(scene, of)));
+  const pod = useScene((scene) => scene.pods.get(of));
   return (
     <>
       <p className={css.reason} data-reason>
         {reason}
       </p>
+      {pod !== undefined && pod.mark !== 'ready' && <Events kind="Pod" namespace={pod.namespace} name={pod.name} troublesOnly />}
       <details hidden={!steps?.length}>
         <summary className={panels.soft}>{t('inspector.chain')}</summary>
         <ol className={css.why} data-why>

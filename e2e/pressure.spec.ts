@@ -1,0 +1,30 @@
+// Nodes that run short of memory, disk or CPU, and what the page says about it.
+import { expect, onlyOn, test } from './page.ts';
+
+onlyOn('desktop-en');
+
+test('the menu exhausts memory and disk, and the page says why pods were evicted or wait', async ({ terrarium }) => {
+  const { page } = terrarium;
+  const item = (name: string) => page.getByRole('menuitem', { name }).first();
+  await terrarium.open();
+  await page.locator('[data-choice="play"]').click();
+  await terrarium.speed(10);
+
+  await terrarium.machine('w2-k8s').click({ button: 'right' });
+  await item('takes all its memory').click();
+  await expect(terrarium.machine('w2-k8s')).toContainText('low memory');
+  await terrarium.pods('failing', 'default/greedy-1').click();
+  await expect(page.locator('[data-reason]')).toContainText('The kubelet on w2-k8s evicted it');
+  await expect(page.getByText('The node was low on resource: memory')).toBeVisible();
+
+  await terrarium.type('kubectl create deployment big --image=nginx --replicas=0; kubectl set resources deployment big --requests=cpu=64');
+  await terrarium.type('kubectl scale deployment big --replicas=30');
+  await page.getByRole('button', { name: /^30 (pods )?wait/ }).click();
+  await expect(page.getByText('Insufficient cpu')).toBeVisible();
+
+  await terrarium.machine('w1-k8s').click({ button: 'right' });
+  await item('Disk').click();
+  await item('Nearly fill it').click();
+  expect(await terrarium.readStory()).toContain('w1-k8s reports DiskPressure. Its kubelet evicts pods and refuses new ones.');
+  await expect(terrarium.machine('w1-k8s')).toContainText('low disk');
+});
