@@ -216,6 +216,8 @@ export interface SpawnOptions {
   readonly readOnlyRoot?: boolean;
   /** Processes with the same value see only each other. Default: the machine's namespace. */
   readonly pidNamespace?: string | undefined;
+  /** The pid of the process in whose `groupUsage` this one counts, as in a cgroup. */
+  readonly groupLeader?: number | undefined;
   /** See `Signals.isInit`. */
   readonly isInit?: boolean;
   /** Default root. */
@@ -269,6 +271,8 @@ export interface ProcessHandle {
   readonly pid: number;
   readonly name: string;
   readonly usage: Readonly<Usage>;
+  /** Its usage with that of its descendants and of those that joined its group. */
+  groupUsage(): Readonly<Usage>;
   signal(signal: Signal): void;
   /** Waits for the process to end. A child outlives its parent (it is then the machine's). */
   wait(): Task<ExitStatus>;

@@ -125,6 +125,8 @@ export class SimMachine implements Machine, RoutedMachine {
     });
     this.table.set(pid, process);
     this.names.add(name);
+    const leader = this.table.get(options.groupLeader ?? 0);
+    if (leader !== undefined) (leader.followers ??= new Set()).add(process);
     const cause = this.world.emit(process.place, {
       type: 'process.started',
       pid,
@@ -161,6 +163,8 @@ export class SimMachine implements Machine, RoutedMachine {
     const [first, ...others] = process.options.pidNamespace === undefined ? [] : this.visibleTo(process);
     this.table.delete(process.pid);
     this.names.delete(process.name);
+    const leader = this.table.get(process.options.groupLeader ?? 0);
+    if (leader?.followers?.delete(process) === true) leader.endedFollowersCpuMs += process.usage.cpuMs;
     this.world.emit(process.place, {
       type: 'process.exited',
       pid: process.pid,

@@ -51,7 +51,7 @@ export function hostOf(process: SimProcess, incarnation: number): PrivilegedHost
     output: new ProcessOutput(process),
     input: new ProcessInput(process),
     usage: process.usage,
-    spawnChild: (child) => machine.spawn(childOptions(options, child), process.pid),
+    spawnChild: (child) => machine.spawn({ ...childOptions(options, child), groupLeader: options.groupLeader ?? process.pid }, process.pid),
     os: options.privileged === true ? new ProcessOs(process) : noOperatingSystem,
   };
 }

@@ -11,6 +11,9 @@ import type { Place } from '../world.ts';
 import type { SimMachine } from './machine.ts';
 import { hostOf } from './process-host.ts';
 
+/** The memory of a program that does not state its own. The processes of a group share it, like their libraries. */
+const baseMemoryBytes = 16 * 1024 * 1024;
+
 export class SimProcess implements Owner, SocketOwner, ProcessHandle {
   readonly id: number;
   readonly pid: number;
@@ -29,7 +32,10 @@ export class SimProcess implements Owner, SocketOwner, ProcessHandle {
   readonly ends = new Set<Socket>();
   /** Most processes have none. */
   views: Map<string, () => unknown> | undefined;
-  readonly usage: Usage = { cpuMs: 0, memoryBytes: 16 * 1024 * 1024 };
+  readonly usage: Usage = { cpuMs: 0, memoryBytes: baseMemoryBytes };
+  /** The other running processes of the group that it leads. Most processes have none. */
+  followers: Set<SimProcess> | undefined;
+  endedFollowersCpuMs = 0;
   readonly host: PrivilegedHost;
   dead = false;
   frozen = false;
@@ -62,6 +68,15 @@ export class SimProcess implements Owner, SocketOwner, ProcessHandle {
 
   get runner() {
     return this.machine.world.runner;
+  }
+
+  groupUsage(): Usage {
+    const sum = { cpuMs: this.usage.cpuMs + this.endedFollowersCpuMs, memoryBytes: this.usage.memoryBytes };
+    for (const { usage } of this.followers ?? []) {
+      sum.cpuMs += usage.cpuMs;
+      sum.memoryBytes += Math.max(0, usage.memoryBytes - baseMemoryBytes);
+    }
+    return sum;
   }
 
   panic(error: unknown): void {

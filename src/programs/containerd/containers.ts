@@ -16,6 +16,7 @@ import { cgroupOf, type ContainerRecord, containerPath, findProcess, rootOf, typ
 import type { RecordStore } from './record-store.ts';
 import { RpcFailure } from './rpc-failure.ts';
 import { computeProcessSpec, type ProcessSpec } from './process-spec.ts';
+import { type CpuAccount, throttle } from './cpu-limits.ts';
 import { injectDevices } from './cdi.ts';
 
 /** A container's in-memory state, lost when containerd restarts. */
@@ -25,6 +26,7 @@ interface LiveContainer {
   handle: ProcessHandle | undefined;
   input: Mailbox<string> | undefined;
   isOutOfMemory: boolean;
+  cpu?: CpuAccount;
 }
 
 /** CPU time charged to the cgroup for exec and linking. */
@@ -284,17 +286,16 @@ export class Containers {
   }
 
   *#waitFor(id: string, handle: ProcessHandle): Task<void> {
-    const { code, signal, error } = yield* handle.wait();
-    this.#noteExit(id, code, signal, error);
+    const { code, signal } = yield* handle.wait();
+    this.#noteExit(id, code, signal);
   }
 
-  #noteExit(id: string, code: number, signal: string | undefined, error: string | undefined): void {
+  #noteExit(id: string, code: number, signal: string | undefined): void {
     const record = this.#store.containers.get(id);
     if (record === undefined) return;
     const live = this.#liveOf(id);
     const reasonByCode = code === 0 ? 'Completed' : 'Error';
     const reason = live.isOutOfMemory ? 'OOMKilled' : reasonByCode;
-    if (error !== undefined) live.output.write(record.config.logPath, 'stderr', `${error}\n`);
     live.output.finish(record.config.logPath);
     this.#store.saveContainer({
       ...record,
@@ -329,7 +330,7 @@ export class Containers {
         if (live.handle !== undefined) logKill(this.#host, live.handle, record.argv0 ?? record.program);
         live.handle?.signal('SIGKILL');
       };
-      limited.push({ limitBytes, usedBytes: live.handle?.usage.memoryBytes ?? 0, kill });
+      limited.push({ limitBytes, usedBytes: live.handle?.groupUsage().memoryBytes ?? 0, kill });
     }
     return limited;
   }
@@ -359,8 +360,14 @@ export class Containers {
   }
 
   usageOf(id: string): { readonly cpuMs: number; readonly memoryBytes: number } {
-    const usage = this.#live.get(id)?.handle?.usage;
-    return { cpuMs: usage === undefined ? 0 : startCpuMs + usage.cpuMs, memoryBytes: usage?.memoryBytes ?? 0 };
+    const live = this.#live.get(id);
+    if (live?.handle === undefined) return { cpuMs: 0, memoryBytes: 0 };
+    const { cpuMs, memoryBytes } = live.handle.groupUsage();
+    const { config, process } = this.#store.container(id);
+    const quotaUs = config.resources?.cpuQuotaUs ?? 0;
+    const cores = quotaUs > 0 ? quotaUs / 100_000 : this.#host.os.cores;
+    live.cpu = throttle(live.cpu ?? { atMs: process?.startedMs ?? 0, wantedMs: 0, grantedMs: 0 }, this.#host.clock.nowMs(), cpuMs, cores);
+    return { cpuMs: startCpuMs + live.cpu.grantedMs, memoryBytes };
   }
 
   #liveOf(id: string): LiveContainer {

@@ -11,9 +11,10 @@ export interface LimitedContainer {
 }
 
 /** Writes the kernel's line about a kill, without the figures that the simulation lacks. */
-export function logKill({ clock, disk }: Host, { pid, usage }: ProcessHandle, command: string): void {
+export function logKill({ clock, disk }: Host, process: ProcessHandle, command: string): void {
   const name = command.slice(command.lastIndexOf('/') + 1);
-  const text = `Memory cgroup out of memory: Killed process ${pid} (${name}) anon-rss:${Math.floor(usage.memoryBytes / 1024)}kB`;
+  const kilobytes = Math.floor(process.groupUsage().memoryBytes / 1024);
+  const text = `Memory cgroup out of memory: Killed process ${process.pid} (${name}) anon-rss:${kilobytes}kB`;
   try {
     disk.append(kernelLog, { wallMs: clock.wallMs(), text } satisfies KernelMessage);
   } catch (error) {

@@ -53,6 +53,7 @@ function spawnInside(
     argv0: first,
     name: `${name}/${record.config.metadata.name}/${pod}`,
     ...options,
+    groupLeader: record.process?.pid,
     env,
     ...(input === undefined ? {} : { input }),
     onOutput,
@@ -62,7 +63,7 @@ function spawnInside(
 
 /** Exec'd programs run to completion. In an unknown image, a user's shell finds only programs that certainly exist. */
 function factsForExec(facts: ImageFacts, isDeclared: boolean): ImageFacts {
-  return { ...facts, servers: [], ...(isDeclared ? {} : { isStandIn: false }) };
+  return { ...facts, servers: [], ...(isDeclared ? {} : { isStandIn: false, isTyped: true }) };
 }
 
 export function* execSync(
@@ -78,7 +79,6 @@ export function* execSync(
     handle.signal('SIGKILL');
     throw new RpcFailure('DeadlineExceeded', `failed to exec in container: timeout ${timeoutSeconds}s exceeded: context deadline exceeded`);
   }
-  if (status.error !== undefined) output.stderr += `${status.error}\n`;
   return { ...output, exitCode: status.code };
 }
 
@@ -120,7 +120,6 @@ export function exec(
       );
       try {
         const status = yield* handle.wait();
-        if (status.error !== undefined) write('stderr', `${status.error}\n`);
         stream.send({ exitCode: status.code });
         stream.close();
       } finally {
@@ -138,9 +137,12 @@ export function attach(runtime: Runtime, containerId: string): StreamReply {
   return {
     response: accepted,
     *run(stream): Task<void> {
-      const detach = runtime.containers.attachOutput(containerId, (name, text) => stream.send({ [name]: text }, text.slice(0, 40)));
-      const input = runtime.containers.inputOf(containerId);
       const { stdinOnce, tty } = runtime.store.containers.get(containerId)?.config ?? {};
+      // A terminal has one stream of output, and its client listens to no other.
+      const detach = runtime.containers.attachOutput(containerId, (name, text) =>
+        stream.send({ [tty === true ? 'stdout' : name]: text }, text.slice(0, 40)),
+      );
+      const input = runtime.containers.inputOf(containerId);
       try {
         yield* runtime.host.tasks.race(
           (function* (): Task<void> {

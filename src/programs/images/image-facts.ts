@@ -11,6 +11,8 @@ export interface ImageFacts {
   readonly programs?: Readonly<Record<string, string>>;
   readonly server?: ServerDescription;
   readonly isStandIn?: boolean;
+  /** A person started the program with exec, and waits for its result. */
+  readonly isTyped?: boolean;
   readonly exposedPorts?: readonly number[];
   readonly expected?: ExpectedProgram;
   /** The stand-in programs that keep running. All others run to completion. */

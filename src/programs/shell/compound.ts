@@ -3,6 +3,7 @@ import type { ExitCode } from '../../kernel/host.ts';
 import type { Task } from '../../kernel/task.ts';
 import { ExitShell, LoopControl, ReturnFrom } from './control.ts';
 import { matchPattern } from './glob.ts';
+import { spin } from './limits.ts';
 import type { Shell } from './shell.ts';
 import type { Streams } from './streams.ts';
 import type { Command, List } from './syntax.ts';
@@ -66,7 +67,7 @@ function* runCount(shell: Shell, { expressions, body }: Extract<Command, { type:
   for (yield* compute(start); (yield* compute(test)) !== 0; yield* compute(step)) {
     if (shell.interrupted) return interruptedCode;
     if ((yield* loopBody(shell, body, streams)) === 'break') break;
-    yield* shell.host.clock.sleep(1);
+    yield* spin(shell.host);
   }
   return shell.lastCode;
 }
@@ -81,7 +82,7 @@ function* runWhile(shell: Shell, command: Extract<Command, { type: 'while' }>, s
     code = shell.lastCode;
     if (step === 'break') break;
     // A loop that never waits would block the simulation, so each turn takes a millisecond.
-    if (shell.host.clock.nowMs() === before) yield* shell.host.clock.sleep(1);
+    if (shell.host.clock.nowMs() === before) yield* spin(shell.host);
   }
   return code;
 }

@@ -28,6 +28,12 @@ export function* checkForks({ clock }: Host, running: number): Task<void> {
   throw new LimitError('fork: Resource temporarily unavailable');
 }
 
+/** One millisecond of computing. */
+export function* spin({ usage, clock }: Host): Task<void> {
+  usage.cpuMs++;
+  yield* clock.sleep(1);
+}
+
 /** The work of one process: a shell with its subshells and applets. */
 class Load {
   /** Parts of pipelines, jobs and applets that are running. */
