@@ -8,6 +8,9 @@ import { addInterpreter, type ContainerFiles, readFile } from './script-command.
 export type CommandDecision =
   { readonly program: string; readonly args: readonly string[]; readonly argv0?: string } | { readonly problem: string };
 
+/** A path or a common tool. Other names of the simulation's programs, such as `nginx`, may well be hosts. */
+const baseCommand = /^(\/.*|a?sh|cat|curl|echo|env|nc|nslookup|ping|sleep|tail|timeout|watch|wget)$/;
+
 /** `exists` says whether a program is registered. Arguments, such as a shell's `-c`, are passed on unchanged. */
 export function decideCommand(
   image: StoredImage,
@@ -16,7 +19,8 @@ export function decideCommand(
   files?: ContainerFiles,
 ): CommandDecision {
   const { command, args } = config;
-  const isCommand = image.commandOnly === true || (image.wrapped === true && args[0]?.startsWith('-') === false);
+  const isOperand = (word: string): boolean => word.startsWith('-') || (image.takesOperands === true && !baseCommand.test(word));
+  const isCommand = image.commandOnly === true || (image.wrapped === true && !isOperand(args[0] ?? '-'));
   if (command.length === 0 && !(isCommand && args.length > 0)) {
     const given = args.length > 0 ? args : image.args;
     return exists(image.program) ? { program: image.program, args: given } : { problem: notFound(image.program) };

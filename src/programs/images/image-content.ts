@@ -11,6 +11,8 @@ export interface ImageContent {
   readonly commandOnly?: boolean;
   /** The entry point is a script that runs its arguments as a command; those that begin with a hyphen go to `program`. */
   readonly wrapped?: boolean;
+  /** With `wrapped`: so do those that begin with no known command. */
+  readonly takesOperands?: boolean;
   /** Programs of its own: name -> program of the world. */
   readonly programs?: Readonly<Record<string, string>>;
   /** The server that `image-server` simulates. */
@@ -64,6 +66,7 @@ export function contentOf(image: KnownImage, tag: string, digest: string): Image
   };
   if (image.commandOnly === true) content.commandOnly = true;
   if (image.wrapped === true) content.wrapped = true;
+  if (image.takesOperands === true) content.takesOperands = true;
   if (image.startScript !== undefined) Object.assign(content, { program: 'bash', args: [image.startScript], commandOnly: true });
   if (Object.keys(held).length > 0) content.programs = held;
   if (image.server !== undefined) content.server = image.server;

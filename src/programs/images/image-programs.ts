@@ -1,9 +1,10 @@
 // Programs that only images hold, by their names below `images/`; known/ says which image holds which.
 import type { Program } from '../../kernel/host.ts';
+import { serveLiveness } from './agnhost/servers.ts';
 import { httpbin } from './apps/httpbin.ts';
 import { interpreters } from './apps/interpreters.ts';
 import { podinfoPrograms } from './apps/podinfo.ts';
-import { stress, vishStress } from './apps/stress.ts';
+import { stress, stressNg, vishStress } from './apps/stress.ts';
 import { votingApp } from './apps/voting-app.ts';
 import { webApps } from './apps/web-apps.ts';
 import { mongod } from './data/mongo.ts';
@@ -14,6 +15,7 @@ import { queuePrograms } from './data/queues.ts';
 import { redisPrograms } from './data/redis.ts';
 import { zookeeperPrograms } from './data/zookeeper.ts';
 import { busyboxHttpd } from './httpd.ts';
+import { imageProgram } from './image-content.ts';
 
 export const imagePrograms: readonly Program[] = [
   ...redisPrograms,
@@ -29,6 +31,8 @@ export const imagePrograms: readonly Program[] = [
   ...podinfoPrograms,
   httpbin,
   stress,
+  stressNg,
   vishStress,
   busyboxHttpd,
+  { name: imageProgram('liveness'), main: serveLiveness },
 ];

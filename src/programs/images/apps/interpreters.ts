@@ -48,15 +48,19 @@ const interpreterNamed = (name: string): Program => ({
     for (const statement of statements) {
       if ('exitCode' in statement) return statement.exitCode;
       if ('sleepMs' in statement) yield* host.clock.sleep(statement.sleepMs);
-      else host.output.write(`${statement.text}\n`);
+      else if ('bytes' in statement) {
+        host.usage.memoryBytes += statement.bytes;
+        // The out-of-memory killer looks once a second.
+        yield* host.clock.sleep(1100);
+      } else host.output.write(`${statement.text}\n`);
     }
     return 0;
   },
 });
 
-type Statement = { readonly text: string } | { readonly sleepMs: number } | { readonly exitCode: number };
+type Statement = { readonly text: string } | { readonly sleepMs: number } | { readonly exitCode: number } | { readonly bytes: number };
 
-/** Reads code that only imports, prints, sleeps and exits. Returns undefined if it does anything else. */
+/** Reads code that only imports, prints, fills memory, sleeps and exits. Returns undefined if it does anything else. */
 function parseStatements(code: string): readonly Statement[] | undefined {
   const parts = code.match(/(?:"[^"]*"|'[^']*'|[^;\n])+/g) ?? [];
   const statements = parts.filter((part) => !/^\s*((import|from|use|require) |$)/.test(part)).map(parseStatement);
@@ -67,19 +71,35 @@ function parseStatement(code: string): Statement | undefined {
   const [, verb, number = '0'] = /^(?:\w+\.)?(sleep|exit)[ (]*(\d[\d.]*)?\)?$/.exec(code.trim()) ?? [];
   if (verb === 'sleep') return { sleepMs: Number.parseFloat(number) * 1000 };
   if (verb === 'exit') return { exitCode: Number.parseInt(number) % 256 };
+  const [, size, repeats] = /^\w+=(?:bytearray\(([\d*]+)\)|b?["'].["']\*\(?([\d*]+)\)?)$/.exec(code.replace(/\s|(?<=\d)_/g, '')) ?? [];
+  const bytes = multiply(size ?? repeats ?? 'none');
+  if (bytes < 1e13) return { bytes };
   const text = evaluateOneLiner(code);
   return text === undefined ? undefined : { text };
 }
 
-/** Runs a stand-in for the user's own program. */
+/** `5*10**8`; NaN if the text is no such product. */
+function multiply(text: string): number {
+  let product = 1;
+  for (const factor of text.replaceAll('**', '^').split('*')) {
+    const [base = NaN, exponent = 1] = factor.split('^').map((digits) => Number.parseInt(digits));
+    for (let left = Math.min(exponent, 64); left > 0; left--) product *= base;
+  }
+  return product;
+}
+
+/** Runs a stand-in for the user's own program. A person who waits for its result is told that there is none. */
 function* playProgram(host: Host, name: string, args: readonly string[]): Task<number> {
   const facts = readImageFacts(host.env);
   // The stand-in takes the text after the last slash for its name, so the slashes become a similar sign.
   const shown = `${name} ${args.join(' ')}`.slice(0, 60).replaceAll('/', '\u2215');
-  const env = {
-    ...host.env,
-    [imageVariable]: JSON.stringify({ image: 'its program', ...facts, servers: facts?.servers?.includes(name) === false ? [] : [shown] }),
-  };
+  const isMain = facts?.servers?.includes(name) !== false;
+  if (!isMain && (facts.isTyped === true || host.env['TERRARIUM_TTY'] !== undefined)) {
+    host.output.error(`${name}: not supported: Terrarium installs no packages, and runs only code that prints, sleeps and exits\n`);
+    return 1;
+  }
+  if (!isMain) host.output.error(`stand-in: this simulation cannot run your own code, so Terrarium skips ${shown}\n`);
+  const env = { ...host.env, [imageVariable]: JSON.stringify({ image: 'its program', ...facts, servers: isMain ? [shown] : [] }) };
   return yield* standIn.main({ ...host, env, argv0: shown }, args);
 }
 

@@ -13,13 +13,13 @@ const flannel = (repository: string): KnownImage => ({
 export const addons: readonly KnownImage[] = [
   {
     repository: 'registry.k8s.io/metrics-server/metrics-server',
-    tags: { versions: '0.3..0.9', withoutLatest: true },
+    tags: { versions: '0.3..0.9', v: 'always', withoutLatest: true },
     megabytes: 19,
     program: 'metrics-server',
   },
   {
     repository: 'registry.k8s.io/ingress-nginx/controller',
-    tags: { versions: '0.40..0.51 1.0..1.15', flavours: ['chroot'], withoutLatest: true },
+    tags: { versions: '0.40..0.51 1.0..1.15', v: 'always', flavours: ['chroot'], withoutLatest: true },
     megabytes: 110,
     user: 101,
     program: 'nginx-ingress-controller',

@@ -13,7 +13,12 @@ const rabbitPrograms = ['rabbitmq-server', 'rabbitmqctl', 'rabbitmq-diagnostics'
 export const databases: readonly KnownImage[] = [
   {
     repository: 'docker.io/library/redis',
-    tags: { versions: '2.6..2.8 3.0..3.2 4.0 5.0 6.0..6.2 7.0..7.4 8.0..8.8', flavours: [...linux, '32bit'], names: 'stable' },
+    tags: {
+      versions: '2.6..2.8 3.0..3.2 4.0 5.0 6.0..6.2 7.0..7.4 8.0..8.8',
+      maxPatch: 30,
+      flavours: [...linux, '32bit'],
+      names: 'stable',
+    },
     megabytes: 45,
     program: 'redis-server',
     programs: redisPrograms,
@@ -48,7 +53,7 @@ export const databases: readonly KnownImage[] = [
   })),
   {
     repository: 'docker.io/library/postgres',
-    tags: { versions: '9.0..9.6 10..19', flavours: linux },
+    tags: { versions: '9.0..9.6 10..19', maxPatch: 30, flavours: linux },
     megabytes: 150,
     program: 'postgres',
     programs: postgresPrograms,
@@ -66,7 +71,7 @@ export const databases: readonly KnownImage[] = [
   })),
   {
     repository: 'docker.io/library/mysql',
-    tags: { versions: '5.5..5.7 8.0..8.4 9.0..9.7', flavours: [...linux, 'oracle', 'oraclelinux\\d', 'debian'], names: 'lts innovation' },
+    tags: { versions: '5.5..5.7 8.0..8.4 9.0..9.7', flavours: [debian, 'oracle', 'oraclelinux\\d', 'debian', 'lts', 'innovation'] },
     megabytes: 170,
     program: 'mysqld',
     programs: mysqlPrograms,
@@ -76,7 +81,7 @@ export const databases: readonly KnownImage[] = [
   },
   {
     repository: 'docker.io/library/mariadb',
-    tags: { versions: '5.5 10.0..10.11 11.0..11.8 12.0..12.3', flavours: [...linux, 'ubi\\d*'], names: 'lts' },
+    tags: { versions: '5.5 10.0..10.11 11.0..11.8 12.0..12.3', flavours: [debian, ubuntu, 'ubi\\d*', 'lts'] },
     megabytes: 120,
     program: 'mariadbd',
     programs: mariadbPrograms,
@@ -94,7 +99,7 @@ export const databases: readonly KnownImage[] = [
   },
   {
     repository: 'docker.io/library/mongo',
-    tags: { versions: '2.6 3.0..3.7 4.0..4.4 5.0 6.0 7.0 8.0..8.3', flavours: linux },
+    tags: { versions: '2.6 3.0..3.7 4.0..4.4 5.0 6.0 7.0 8.0..8.3', flavours: [debian, ubuntu] },
     megabytes: 260,
     program: 'mongod',
     programs: mongoPrograms,

@@ -127,6 +127,22 @@ export const demos: readonly KnownImage[] = [
     },
   },
   {
+    repository: 'docker.io/ahmet/app-on-two-ports',
+    tags: {},
+    megabytes: 5,
+    server: {
+      ports: [8000, 5000],
+      pages: { '/metrics': 'http.requests={count}\ngo.goroutines=5\ngo.cpus=1\n', '/*': 'Hello from HTTP server.\n' },
+    },
+  },
+  { repository: 'registry.k8s.io/liveness', tags: {}, megabytes: 2, program: 'liveness', programs: ['liveness'], aliases: ['server'] },
+  {
+    repository: 'registry.k8s.io/serve_hostname',
+    tags: { versions: '1.1..1.4' },
+    megabytes: 2,
+    server: { ports: [9376], pages: { '/*': '{hostname}' } },
+  },
+  {
     repository: 'docker.io/luksa/kubia',
     tags: { versions: '1.0 1..4' },
     megabytes: 250,

@@ -5,6 +5,8 @@ export interface KnownImage {
   /** `docker.io/library/redis` */
   readonly repository: string;
   readonly tags: TagRule;
+  /** Flavours that start another program, which a stand-in plays: `php:8-apache`. */
+  readonly standInFlavours?: readonly string[];
   readonly megabytes: number;
   /** The entry point: one of `programs`, or a program that every machine has. Default `image-server`, which simulates `server`. */
   readonly program?: string;
@@ -13,6 +15,8 @@ export interface KnownImage {
   readonly commandOnly?: true;
   /** Its entry point is a script that runs its arguments; those that begin with a hyphen go to `program`. */
   readonly wrapped?: true;
+  /** With `wrapped`: so do those that begin with no known command, as in `curl web`. */
+  readonly takesOperands?: true;
   /** One of `files`. bash runs it in place of `program`, unless the pod gives a command. */
   readonly startScript?: string;
   /** Programs that only images like this one hold, by their names below `images/`. */

@@ -18,7 +18,9 @@ describe('images', () => {
     `nginx nginx:1.25.3 nginx:1.27-alpine nginx:stable-alpine3.20-slim nginx:1.14.2 httpd:2.4-alpine redis:6.2
   redis:7.2.4-bookworm redis:alpine postgres:15-alpine postgres:13.4 mysql:5.7 mysql:8.0.36 mariadb:10.11 mongo:4.4
   mongo:7.0-jammy rabbitmq:3-management rabbitmq:3.13-management-alpine memcached:1.6-alpine wordpress:6.2.1-apache
-  wordpress:php8.3-fpm node:20-alpine node:lts-slim python:3.12 python:3.9-slim-bullseye golang:1.22 ruby:3.3 php:8.2-apache
+  wordpress:php8.3-fpm node:20-alpine node:lts-slim python:3.12 python:3.9-slim-bullseye golang:1.22 ruby:3.3 php:8.2-cli
+  mariadb:lts-ubi tomcat:9.0.112
+  minio/minio:RELEASE.2024-09-13T20-26-02Z registry.k8s.io/kubectl:v1.31.0 registry.k8s.io/liveness traefik:3.1
   openjdk:17-jdk-slim eclipse-temurin:21-jre-alpine perl:5.34.0 busybox busybox:1.28.4 busybox:1.36 alpine:3.20.3 ubuntu:22.04
   ubuntu:jammy debian:12-slim debian:bookworm centos:7 fedora:40 hello-world traefik:v3.0 haproxy:2.9 tomcat:9-jdk17 caddy:2
   nats:2.10 jenkins/jenkins:lts grafana/grafana:11.1.0 prom/prometheus:v2.53.0 elasticsearch:8.15.0 kibana:8.15.0
@@ -33,6 +35,8 @@ describe('images', () => {
     'registry.k8s.io/sig-storage/hostpathplugin:v1.17.0',
     'registry.k8s.io/e2e-test-images/volume/nfs:1.6.0',
     'cassandra:4.1',
+    'php:8.2-apache',
+    'registry.k8s.io/goproxy:0.1',
     'registry.k8s.io/defaultbackend-amd64:1.5',
     'registry.k8s.io/scheduler-plugins/controller:v0.32.7',
     'registry.k8s.io/sig-storage/csi-provisioner:v5.0.1',
@@ -47,6 +51,10 @@ describe('images', () => {
     ['busybocks', 'no such repository'],
     ['postgresql', 'no such repository'],
     ['redis:77', 'no such tag'],
+    ['nginx:v1.27', 'no such tag'],
+    ['nginx:1.27.99', 'no such tag'],
+    ['mysql:8.0-alpine', 'no such tag'],
+    ['prom/prometheus:3.0.0', 'no such tag'],
     ['mysql:8.9', 'no such tag'],
     ['node:20-alpin', 'no such tag'],
     ['ubuntu:22.4', 'no such tag'],

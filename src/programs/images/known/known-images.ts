@@ -49,7 +49,11 @@ const kubernetesFolders = new Set(
 const kubernetesTopImages = new Set(
   `addon-resizer cadvisor cassandra cluster-proportional-autoscaler-amd64 defaultbackend defaultbackend-amd64 elasticsearch
   fluentd-elasticsearch fluentd-gcp heapster-amd64 k8s-dns-node-cache kube-registry-proxy kubernetes-dashboard-amd64
-  metrics-server-amd64 node-problem-detector volume-nfs`.split(/\s+/),
+  metrics-server-amd64 node-problem-detector volume-nfs conformance cuda-vector-add event-exporter goproxy guestbook hyperkube
+  ip-masq-agent-amd64 k8s-dns-kube-dns-amd64 kube-addon-manager nvidia-gpu-device-plugin prometheus-to-sd spark
+  test-webserver ubuntu-slim`.split(
+    /\s+/,
+  ),
 );
 
 /** Images of Kubernetes' own tests that have no program in `catalog.ts`. */
@@ -72,7 +76,7 @@ export type Existence = { readonly known: KnownImage } | 'unknown' | 'no such ta
 export function findExistence(name: string, tag: string | undefined): Existence {
   const repository = copies.reduce((each, [prefix, original]) => each.replace(prefix, original), name);
   const known = knownImages.get(repository);
-  if (known !== undefined) return tag === undefined || hasTag(known.tags, tag) ? { known } : 'no such tag';
+  if (known !== undefined) return findTag(known, tag);
   const [host = '', first = '', ...rest] = repository.split('/');
   if (host === 'docker.io' && first === 'library') return otherOfficialNames.has(rest.join('/')) ? 'unknown' : 'no such repository';
   if (host === 'registry.k8s.io' && first === 'e2e-test-images' && otherTestImages.has(rest.join('/'))) return 'unknown';
@@ -82,6 +86,14 @@ export function findExistence(name: string, tag: string | undefined): Existence 
   if (host === 'registry.k8s.io')
     return rest.length > 0 && kubernetesFolders.has(first) && !isMistyped(repository) ? 'unknown' : 'no such repository';
   return isMistyped(repository) ? 'no such repository' : 'unknown';
+}
+
+function findTag(known: KnownImage, tag: string | undefined): Existence {
+  if (tag === undefined) return { known };
+  // Of Docker's official images, only Traefik and Fluentd write a `v`.
+  const isPlain = /^docker\.io\/library\/(?!traefik|fluentd)/.test(known.repository);
+  if (!hasTag(isPlain ? { ...known.tags, v: 'never' } : known.tags, tag)) return 'no such tag';
+  return tag.split('-').some((flavour) => known.standInFlavours?.includes(flavour)) ? 'unknown' : { known };
 }
 
 /** Whether a name differs from a known one of the same owner by one letter: left out, put in, changed, or swapped with its neighbour. */

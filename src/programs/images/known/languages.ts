@@ -58,6 +58,7 @@ export const languages: readonly KnownImage[] = [
   {
     repository: 'docker.io/library/php',
     tags: { versions: '5.3..5.6 7.0..7.4 8.0..8.5', flavours: [...flavours, 'cli', 'fpm', 'apache', 'zts'] },
+    standInFlavours: ['apache', 'fpm'],
     megabytes: 170,
     program: 'php',
     commandOnly: true,

@@ -8,7 +8,7 @@ const metrics = '# HELP up Whether the server is up.\n# TYPE up gauge\nup 1\n';
 const images: readonly KnownImage[] = [
   ...['docker.io/prom/prometheus', 'quay.io/prometheus/prometheus'].map((repository): KnownImage => ({
     repository,
-    tags: { versions: '1.0..1.8 2.0..2.55 3.0..3.9', flavours: ['distroless'], names: 'main' },
+    tags: { versions: '1.0..1.8 2.0..2.55 3.0..3.9', v: 'always', flavours: ['distroless'], names: 'main' },
     megabytes: 120,
     user: 65534,
     aliases: ['prometheus'],
@@ -27,7 +27,7 @@ const images: readonly KnownImage[] = [
   })),
   ...['docker.io/prom/alertmanager', 'quay.io/prometheus/alertmanager'].map((repository): KnownImage => ({
     repository,
-    tags: { versions: '0.1..0.31', names: 'main' },
+    tags: { versions: '0.1..0.31', v: 'always', names: 'main' },
     megabytes: 32,
     user: 65534,
     aliases: ['alertmanager'],
@@ -40,7 +40,7 @@ const images: readonly KnownImage[] = [
   })),
   ...['docker.io/prom/node-exporter', 'quay.io/prometheus/node-exporter'].map((repository): KnownImage => ({
     repository,
-    tags: { versions: '0.12..0.18 1.0..1.10', names: 'master' },
+    tags: { versions: '0.12..0.18 1.0..1.10', v: 'always', names: 'master' },
     megabytes: 12,
     user: 65534,
     aliases: ['node_exporter'],
@@ -53,7 +53,7 @@ const images: readonly KnownImage[] = [
   })),
   {
     repository: 'registry.k8s.io/kube-state-metrics/kube-state-metrics',
-    tags: { versions: '2.0..2.18', withoutLatest: true },
+    tags: { versions: '2.0..2.18', v: 'always', withoutLatest: true },
     megabytes: 14,
     user: 65534,
     aliases: ['kube-state-metrics'],

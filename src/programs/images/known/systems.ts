@@ -73,7 +73,15 @@ export const systems: readonly KnownImage[] = [
     ...system,
     program: 'bash',
   },
-  { repository: 'docker.io/curlimages/curl', tags: { versions: '7.60..7.88 8.0..8.19' }, megabytes: 9, program: 'curl', user: 100 },
+  {
+    repository: 'docker.io/curlimages/curl',
+    tags: { versions: '7.60..7.88 8.0..8.19' },
+    megabytes: 9,
+    program: 'curl',
+    wrapped: true,
+    takesOperands: true,
+    user: 100,
+  },
   { repository: 'docker.io/nicolaka/netshoot', tags: { versions: '0.1..0.15' }, megabytes: 200, ...system, program: 'bash' },
   { repository: 'docker.io/tutum/dnsutils', tags: {}, megabytes: 70, ...system, program: 'bash' },
   { repository: 'docker.io/radial/busyboxplus', tags: { names: 'curl git base' }, megabytes: 4.2, ...system },
@@ -92,6 +100,13 @@ export const systems: readonly KnownImage[] = [
     commandOnly: true,
   },
   { repository: 'docker.io/progrium/stress', tags: {}, megabytes: 110, program: 'stress', programs: ['stress'] },
+  ...['docker.io/alexeiled/stress-ng', 'docker.io/polinux/stress-ng'].map((repository): KnownImage => ({
+    repository,
+    tags: { versions: '0.9..0.20', flavours: ['ubuntu'] },
+    megabytes: 6,
+    program: 'stress-ng',
+    programs: ['stress-ng'],
+  })),
   { repository: 'docker.io/vish/stress', tags: {}, megabytes: 4, program: 'vish-stress', programs: ['vish-stress'] },
   {
     repository: 'docker.io/bitnami/kubectl',
@@ -100,6 +115,11 @@ export const systems: readonly KnownImage[] = [
     program: 'kubectl',
     user: 1001,
   },
-  { repository: 'registry.k8s.io/kubectl', tags: { versions: '1.32..1.36', withoutLatest: true }, megabytes: 18, program: 'kubectl' },
+  {
+    repository: 'registry.k8s.io/kubectl',
+    tags: { versions: '1.28..1.36', v: 'always', withoutLatest: true },
+    megabytes: 18,
+    program: 'kubectl',
+  },
   { repository: 'registry.k8s.io/busybox', tags: { versions: '1.24..1.27' }, megabytes: 0.7, ...system },
 ];

@@ -4,7 +4,7 @@ import { alpine, debian, ubuntu } from './tags.ts';
 import { nginxFiles } from '../nginx-files.ts';
 
 const linux = [alpine, debian, ubuntu];
-const nginxTags = { versions: '1.7..1.31', flavours: [alpine, debian, 'slim', 'perl', 'otel', 'mainline', 'stable'] };
+const nginxTags = { versions: '1.7..1.31', maxPatch: 15, flavours: [alpine, debian, 'slim', 'perl', 'otel', 'mainline', 'stable'] };
 const page = (title: string, body = ''): string =>
   `<!DOCTYPE html>\n<html>\n<head><title>${title}</title></head>\n<body>\n<h1>${title}</h1>\n${body}</body>\n</html>\n`;
 const accessLog = '{client} - - [{time}] "{method} {path} HTTP/1.1" {status}';
@@ -103,7 +103,11 @@ export const web: readonly KnownImage[] = [
   },
   {
     repository: 'docker.io/library/tomcat',
-    tags: { versions: '7..11', flavours: [...linux, 'jdk\\d+', 'jre\\d+', 'temurin', 'corretto', 'openjdk', 'slim', 'al2', 'al2023'] },
+    tags: {
+      versions: '7..11',
+      maxPatch: 150,
+      flavours: [...linux, 'jdk\\d+', 'jre\\d+', 'temurin', 'corretto', 'openjdk', 'slim', 'al2', 'al2023'],
+    },
     megabytes: 200,
     aliases: ['catalina.sh'],
     newest: '11.0.15',
@@ -187,7 +191,7 @@ export const web: readonly KnownImage[] = [
   },
   {
     repository: 'docker.io/minio/minio',
-    tags: { names: 'edge', flavours: ['RELEASE\\..*', '\\d+', '.*Z'] },
+    tags: { names: 'edge', flavours: ['RELEASE\\..*', '[\\dT]+', '.*Z'] },
     megabytes: 60,
     aliases: ['minio'],
     server: {
