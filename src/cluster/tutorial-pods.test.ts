@@ -118,3 +118,38 @@ it('timeout ends the program that it started', () => {
   pass(1);
   expect(running()).toBe(before);
 });
+
+it('python says under exec that it cannot run the code', () => {
+  const pod = start({ image: 'python:3.12', args: ['sleep', '999'] });
+  expect(ask(`kubectl exec ${pod} -- python -c 'import os; os.abort()'`)).toMatch(/^python: not supported.*\n.*exit code 1\n$/);
+});
+
+it("curl's image runs a command, and fetches any other argument", () => {
+  expect(statusOf(start({ image: 'curlimages/curl', args: ['sleep', '999'] }))).toBe('1/1 Running');
+  expect(sh(`kubectl logs ${start({ image: 'curlimages/curl', args: ['nginx'] })}`)).toContain('Could not resolve host: nginx');
+});
+
+it('a memory limit counts the children of the main process, and what exec starts', () => {
+  const limited = (script: string) =>
+    start({ image: 'polinux/stress', command: ['sh', '-c', script], resources: { limits: { memory: '100Mi' } } });
+  expect(statusOf(limited('stress -m 2 --vm-bytes 60M; echo done'))).toBe('0/1 OOMKilled');
+  const pod = limited('sleep 999');
+  sh(`kubectl exec ${pod} -- stress -m 1 --vm-bytes 60M -t 3`);
+  expect(ask(`kubectl exec ${pod} -- stress -m 1 --vm-bytes 200M`)).toContain('exit code 137');
+  until(`kubectl get pod ${pod}`, /OOMKilled/);
+});
+
+it('a busy loop uses the processor up to its limit', () => {
+  const pod = start({ image: 'busybox', args: ['sh', '-c', 'while true; do :; done'], resources: { limits: { cpu: '250m' } } });
+  const metrics = `kubectl get --raw /api/v1/nodes/$(kubectl get pod ${pod} -o jsonpath={.spec.nodeName})/proxy/metrics/resource`;
+  const seconds = () => Number(sh(`${metrics} | awk '/^container_cpu.*"${pod}"/ { print $2 }'`));
+  const before = seconds();
+  pass(8);
+  expect(seconds() - before).toBeCloseTo(2, 0);
+  sh(`kubectl delete pod ${pod} --force`);
+});
+
+it('attach to a terminal delivers errors on its one stream', () => {
+  const pod = start({ image: 'busybox', stdin: true, tty: true, args: ['sh', '-c', 'sleep 33; echo wrong >&2'] });
+  expect(ask(`sleep 9 | kubectl attach -i ${pod} 2>/dev/null`)).toContain('wrong');
+});

@@ -2,6 +2,7 @@
 import { NetworkError } from '../../kernel/network/network-error.ts';
 import type { Task } from '../../kernel/task.ts';
 import { DnsError, resolve } from '../../wire/dns-resolver.ts';
+import { readDevice } from './devices.ts';
 import { absolutePath, contentText, isFile, isFolder, readFileText, refusalOf, whyUnreadable } from './files.ts';
 import { checkSize } from './limits.ts';
 import type { Shell } from './shell.ts';
@@ -40,7 +41,7 @@ export function* redirect(shell: Shell, redirects: readonly Redirect[], streams:
     }
     const path = absolutePath(host, target, shell.cwd);
     if (operator === '<') {
-      const text = readFileText(host.disk, path);
+      const text = readDevice(host, path) ?? readFileText(host.disk, path);
       if (text === undefined) {
         streams.err(`${shell.name}: ${target}: ${whyUnreadable(host.disk, path)}\n`);
         return undefined;

@@ -38,6 +38,10 @@ describe.each([true, false])('sh (may spawn: %s)', (privileged) => {
     ['x=a; while :; do x=$x$x; done', /^!sh: out of memory/],
     ["printf '%999999999d' 1", /^!printf: out of memory/],
     ['seq 99 | awk \'{x = x "a" x}\'', /^!awk: out of memory/],
+    ["awk 'BEGIN { while (1) n++ }'", /^!awk: Terrarium stops a program/],
+    ["echo a | sed ':a; ba'", /^!sed: Terrarium stops a script/],
+    ['cat /dev/zero', /^!cat: \/dev\/zero: not supported/],
+    ["awk 'BEGIN { getline }'; awk '{ print > \"f\" }'; sed 'w f'", /^(!(awk|sed): .* is not supported in Terrarium\n){3}$/],
     ['echo a | xargs -n 0', /should be >= 1/],
     [`${'( '.repeat(50_000)}`, /nested too deeply/],
     ['timeout 1 sh -c "for a in {1..9999}; do for b in {1..9999}; do :; done; done"; echo ended', /^ended\n$/],
@@ -48,6 +52,17 @@ describe.each([true, false])('sh (may spawn: %s)', (privileged) => {
 
   it.each([
     ['echo hi', 'hi\n'],
+    [
+      `printf 'a 1/1\\nb 0/1\\n' | awk '{ split($2, n, "/"); if (n[1] != n[2]) printf "%-3s|\\n", $1; else ok++ } END { print ok }'`,
+      'b  |\n1\n',
+    ],
+    [`echo a b c | awk '{ for (i = NF; i > 1; i--) s = s toupper($i); gsub(/B/, "<&>", s); $1 = s } 1'`, 'C<B> b c\n'],
+    ["printf 'a\\nb\\na\\nc\\n' | awk '!seen[$0]++ && !/c/'", 'a\nb\n'],
+    ["seq 3 | sed ':a;N;$!ba;s/\\n/,/g'; seq 3 | sed '1!G;h;$!d'", '1,2,3\n3\n2\n1\n'],
+    ["seq 4 | sed -n '/2/{n;p}'; echo a/b/c | sed 's/[/]/;/2'", '3\na/b;c\n'],
+    ['mkdir /d; touch /d/.a; ls -a /d; ls -A /d', '.  ..  .a\n.a\n'],
+    ["head -c 32 /dev/urandom | base64 | wc -c; tr -dc '[:alnum:]' </dev/urandom | head -c 8 | grep -cE '^\\w{8}$'", '45\n1\n'],
+    ['echo 10.0.0.1 laptop.a.b laptop > /etc/hosts; hostname -f; hostname -d', 'laptop.a.b\na.b\n'],
     ['x=1; y="$x 2"; echo $y "${y}" \'$y\'', '1 2 1 2 $y\n'],
     ['echo ${x:-none} ${#HOME} ${HOME##*/} ${HOME%/*}', 'none 5 root\n'],
     ['for i in 1 2 3; do echo $i; done | tail -n 1', '3\n'],

@@ -1,6 +1,7 @@
 // Shared code of the applets: input, options and file errors.
 import type { ExitCode, Host, Program } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
+import { readDevice } from '../devices.ts';
 import { absolutePath, readFileText, refusalOf, whyUnreadable } from '../files.ts';
 import { checkSize, LimitError } from '../limits.ts';
 
@@ -113,6 +114,7 @@ export function* inputs(
   host: Host,
   name: string,
   operands: readonly string[],
+  deviceBytes?: number,
 ): Task<{ readonly texts: readonly { readonly name: string; readonly text: string }[]; readonly code: ExitCode }> {
   const texts: { name: string; text: string }[] = [];
   let code = 0;
@@ -122,7 +124,9 @@ export function* inputs(
       continue;
     }
     const path = absolutePath(host, operand);
-    const text = readFileText(host.disk, path);
+    if (path === '/dev/zero' && deviceBytes === undefined)
+      throw new LimitError('/dev/zero: not supported: Terrarium cannot read without end; dd and fallocate fill a disk');
+    const text = readDevice(host, path, deviceBytes) ?? readFileText(host.disk, path);
     if (text === undefined) {
       host.output.error(`${name}: ${operand}: ${whyUnreadable(host.disk, path)}\n`);
       code = 1;

@@ -1,11 +1,13 @@
 // fallocate and dd: create a file that takes up disk space and has no content. They are the way to fill a disk here.
 import type { Host, Program } from '../../../kernel/host.ts';
+import type { Task } from '../../../kernel/task.ts';
+import { isEndlessDevice, readDevice } from '../devices.ts';
 import { absolutePath, isFolder, usedBytes } from '../files.ts';
-import { getopt, simple } from './applet.ts';
+import { applet, getopt, simple } from './applet.ts';
 import { freeBytes } from './df.ts';
 
 /** `10M` in bytes; NaN if the text is no size. */
-function parseSize(text = ''): number {
+export function parseSize(text = ''): number {
   const [, digits, unit = ' ', suffix] = /^(\d+)(?:([KMGT])(iB|B)?)?$/i.exec(text) ?? [];
   let bytes = Number(digits);
   for (let power = ' KMGT'.indexOf(unit.toUpperCase()); power > 0; power--) bytes *= suffix === 'B' ? 1000 : 1024;
@@ -35,17 +37,31 @@ export const fallocate: Program = simple('fallocate', (host, args) => {
   return problem === undefined ? 0 : 1;
 });
 
-export const dd: Program = simple('dd', (host, args) => {
+export const dd: Program = applet('dd', function* (host, args) {
   const value = (name: string): string | undefined => args.find((arg) => arg.startsWith(`${name}=`))?.slice(name.length + 1);
-  const [file, count] = [value('of'), parseSize(value('count'))];
-  const bytes = parseSize(value('bs') ?? '512') * count;
-  if (!/^\/dev\/(zero|u?random)$/.test(value('if') ?? '') || file === undefined || Number.isNaN(bytes)) {
-    host.output.error('dd: Terrarium has only this form: dd if=/dev/zero of=FILE bs=SIZE count=N\n');
+  const [source = '', file, blockBytes] = [value('if'), value('of'), parseSize(value('bs') ?? '512')];
+  const count = value('count') === undefined ? Infinity : parseSize(value('count'));
+  if (!isEndlessDevice(source) || Number.isNaN(blockBytes * count)) {
+    host.output.error('dd: Terrarium has only this form: dd if=/dev/zero|/dev/urandom [of=FILE] [bs=SIZE] [count=N]\n');
     return 1;
   }
-  const problem = allocate(host, file, bytes);
-  host.output.error(
-    problem === undefined ? `${count}+0 records in\n${count}+0 records out\n` : `dd: error writing '${file}': ${problem}\n`,
-  );
+  if (file === '/dev/null' && count === Infinity) return yield* copyForever(host, blockBytes);
+  if (file === undefined) host.output.write(readDevice(host, source, count === Infinity ? undefined : blockBytes * count) ?? '');
+  const problem = file === undefined ? undefined : allocate(host, file, blockBytes * count);
+  if (problem !== undefined) host.output.error(`dd: error writing '${file ?? ''}': ${problem}\n`);
+  else if (value('status') !== 'none') host.output.error(`${count}+0 records in\n${count}+0 records out\n`);
   return problem === undefined ? 0 : 1;
 });
+
+/** Keeps one core busy and one block in memory: a usual way to cause load. */
+function* copyForever({ usage, clock }: Host, blockBytes: number): Task<never> {
+  usage.memoryBytes += blockBytes;
+  try {
+    for (;;) {
+      yield* clock.sleep(1000);
+      usage.cpuMs += 1000;
+    }
+  } finally {
+    usage.memoryBytes -= blockBytes;
+  }
+}

@@ -69,7 +69,7 @@ const ls = simple('ls', (host, args) => {
       const names = entriesOf(host.disk, path)
         .map((name) => name.replace(/\/$/, ''))
         .filter((name) => flags.has('a') || flags.has('A') || !name.startsWith('.'));
-      const shown = [...new Set(names)].map((name) => row(name, path === '/' ? `/${name}` : `${path}/${name}`));
+      const shown = [...new Set(flags.has('a') ? ['.', '..', ...names] : names)].map((name) => row(name, absolutePath(host, name, path)));
       if (shown.length > 0) host.output.write(long || flags.has('1') ? shown.join('\n') + '\n' : columns(shown));
     } else {
       host.output.error(`ls: ${target}: No such file or directory\n`);

@@ -77,7 +77,15 @@ const date = simple('date', (host, args) => {
 });
 
 const hostname = simple('hostname', (host, args) => {
-  host.output.write(`${args.includes('-i') || args.includes('-I') ? host.network.addresses.join(' ') : host.hostname}\n`);
+  const { flags } = getopt(args, '');
+  const entries = (host.disk.readText('/etc/hosts') ?? '').split('\n').map((line) => line.trim().split(/\s+/).slice(1));
+  const full = entries.find((names) => names.includes(host.hostname))?.[0] ?? host.hostname;
+  let text = host.hostname;
+  if (flags.has('i') || flags.has('I')) text = host.network.addresses.join(' ');
+  else if (flags.has('f') || flags.has('fqdn') || flags.has('long')) text = full;
+  else if (flags.has('d') || flags.has('domain')) text = full.replace(/^[^.]*\.?/, '');
+  else if (flags.has('s') || flags.has('short')) text = text.replace(/\..*/, '');
+  host.output.write(`${text}\n`);
   return 0;
 });
 

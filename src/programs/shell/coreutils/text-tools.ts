@@ -1,5 +1,5 @@
-// Small text filters: head, tail, wc, sort, uniq, cut, tr, seq, printf, base64, xargs, hexdump.
-import { bytesOf, decodeBase64, encodeBase64 } from '../../../api/meta/base64.ts';
+// Small text filters: head, tail, wc, sort, uniq, cut, tr, seq, base64, xargs, hexdump.
+import { bytesOf, decodeBase64, encodeBase64Bytes } from '../../../api/meta/base64.ts';
 import { ascending } from '../../../api/meta/order.ts';
 import type { Host, Program } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
@@ -9,8 +9,10 @@ import { runProgram } from '../launch.ts';
 import { checkSize } from '../limits.ts';
 import { Shell } from '../shell.ts';
 import { applet, getopt, inputs, linesOf, readAll, simple } from './applet.ts';
-import { awk } from './awk.ts';
+import { awk } from '../awk/awk.ts';
+import { parseSize } from './fallocate.ts';
 import { grep } from './grep.ts';
+import { printf } from './printf.ts';
 import { sed } from './sed.ts';
 
 const head = applet('head', function* (host, args) {
@@ -19,10 +21,11 @@ const head = applet('head', function* (host, args) {
     'n:c:',
   );
   const count = Number(values.get('n') ?? 10);
-  const { texts, code } = yield* inputs(host, 'head', operands);
+  const bytes = values.has('c') ? parseSize(values.get('c')) || Number(values.get('c')) : undefined;
+  const { texts, code } = yield* inputs(host, 'head', operands, bytes);
   texts.forEach(({ name, text }, index) => {
     if (texts.length > 1) host.output.write(`${index > 0 ? '\n' : ''}==> ${name} <==\n`);
-    if (values.has('c')) host.output.write(text.slice(0, Number(values.get('c'))));
+    if (bytes !== undefined) host.output.write(text.slice(0, bytes));
     else {
       const lines = linesOf(text);
       for (const line of count < 0 ? lines.slice(0, count) : lines.slice(0, count)) host.output.write(`${line}\n`);
@@ -175,7 +178,13 @@ const tr = applet('tr', function* (host, args) {
 });
 
 function expandSet(text: string): string {
-  const named = text.replace('[:lower:]', 'a-z').replace('[:upper:]', 'A-Z').replace('[:digit:]', '0-9').replace('[:space:]', ' \\t\\n');
+  const named = text
+    .replace('[:alnum:]', '0-9A-Za-z')
+    .replace('[:alpha:]', 'A-Za-z')
+    .replace('[:lower:]', 'a-z')
+    .replace('[:upper:]', 'A-Z')
+    .replace('[:digit:]', '0-9')
+    .replace('[:space:]', ' \\t\\n');
   return unescape(named).replace(/(.)-(.)/gs, (_, a: string, b: string) => {
     let out = '';
     for (let code = a.charCodeAt(0); code <= b.charCodeAt(0); code++) out += String.fromCharCode(code);
@@ -201,31 +210,6 @@ const seq = simple('seq', (host, args) => {
   return 0;
 });
 
-const printf = simple('printf', (host, args) => {
-  const [format = '', ...rest] = args;
-  let index = 0;
-  let out = '';
-  do {
-    const start = index;
-    out += format.replace(
-      /\\(?:x[0-9a-fA-F]{1,2}|0[0-7]{0,3}|[0-7]{1,3}|.)|%%|%([-+ 0#]*)(\d+|\*)?(?:\.(\d+))?([sdiuxXofcbqe])/gs,
-      (whole, flags: string | undefined, width: string | undefined, precision: string | undefined, verb: string | undefined) => {
-        if (whole.startsWith('\\')) return unescape(whole);
-        if (whole === '%%') return '%';
-        const size = width === '*' ? Number(rest[index++] ?? 0) : Number(width ?? 0);
-        const value = rest[index++] ?? '';
-        const text = formatArgument(verb, value, precision);
-        checkSize(out.length + size);
-        if (text.length >= size) return text;
-        return (flags ?? '').includes('-') ? text.padEnd(size) : text.padStart(size, (flags ?? '').includes('0') ? '0' : ' ');
-      },
-    );
-    if (index === start) break;
-  } while (index < rest.length);
-  host.output.write(out);
-  return 0;
-});
-
 const base64 = applet('base64', function* (host, args) {
   const { flags, values, operands } = getopt(args, 'w:');
   const { texts, code } = yield* inputs(host, 'base64', operands);
@@ -238,7 +222,7 @@ const base64 = applet('base64', function* (host, args) {
       }
       host.output.write(plain);
     } else {
-      const encoded = encodeBase64(text);
+      const encoded = encodeBase64Bytes(bytesOf(text));
       const width = Number(values.get('w') ?? 76);
       host.output.write(width > 0 ? encoded.replace(new RegExp(`(.{${width}})`, 'g'), '$1\n').replace(/\n?$/, '\n') : encoded);
     }
@@ -307,16 +291,3 @@ const hexdump = applet('hexdump', function* (host, args) {
 });
 
 export const textTools: readonly Program[] = [head, tail, grep, wc, sort, uniq, cut, tr, sed, seq, printf, base64, xargs, awk, hexdump];
-
-/** Applies one of printf's conversions, without padding. */
-function formatArgument(verb: string | undefined, value: string, precision: string | undefined): string {
-  if (verb === 'd' || verb === 'i' || verb === 'u') return String(Math.trunc(Number(value) || 0));
-  if (verb === 'x') return (Math.trunc(Number(value)) || 0).toString(16);
-  if (verb === 'X') return (Math.trunc(Number(value)) || 0).toString(16).toUpperCase();
-  if (verb === 'o') return (Math.trunc(Number(value)) || 0).toString(8);
-  if (verb === 'f') return (Number(value) || 0).toFixed(Math.min(100, Number(precision ?? 6)));
-  if (verb === 'c') return value.slice(0, 1);
-  if (verb === 'b') return unescape(value);
-  if (precision !== undefined) return value.slice(0, Number(precision));
-  return value;
-}

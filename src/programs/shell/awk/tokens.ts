@@ -1,0 +1,68 @@
+// Splits an awk program into tokens, and hands them to the parser one by one.
+
+/** A mistake in the program, or a part of awk that Terrarium lacks. */
+export class AwkError extends Error {}
+
+export const unsupported = (what: string): AwkError => new AwkError(`${what} is not supported in Terrarium`);
+
+const token = /[ \t]+|\\\n|#.*|"(?:\\.|[^"\\\n])*"|(?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?|\w+|&&|\|\||\+\+|--|!~|>>|[-+*/%^<>=!]=|[^]/y;
+const regex = /\/(?:\\.|\[[^\]]*\]|[^/\n])*\//y;
+const maxTokens = 1000;
+
+export class Tokens {
+  readonly #all: string[] = [];
+  /** The indexes of the tokens that follow a space. */
+  readonly #spaced = new Set<number>();
+  #at = 0;
+
+  constructor(text: string) {
+    for (let at = 0; at < text.length;) {
+      const last = this.#all.at(-1) ?? '\n';
+      token.lastIndex = regex.lastIndex = at;
+      // After a value, a slash divides.
+      const isValue = /[\w)\]"]$|^\/.*\/$/.test(last) && last !== 'print';
+      const [word = ''] = (isValue ? undefined : regex.exec(text)) ?? token.exec(text) ?? [];
+      at += word.length;
+      const isContinued = word === '\n' && /^(&&|\|\||,|\{|\n|else)$/.test(last);
+      if (isContinued || /^[ \t#]|^\\\n/.test(word)) this.#spaced.add(this.#all.length);
+      else this.#all.push(word);
+      // The parser calls itself for each level, and the stack must hold that.
+      if (this.#all.length > maxTokens) throw unsupported('a program of this length');
+    }
+  }
+
+  /** '' at the end. */
+  peek(ahead = 0): string {
+    return this.#all[this.#at + ahead] ?? '';
+  }
+
+  /** Whether the next token touches the last, as the parenthesis of a call does. */
+  get isAttached(): boolean {
+    return !this.#spaced.has(this.#at);
+  }
+
+  /** The next token is `(`. */
+  peekAfterParentheses(): string {
+    let ahead = 1;
+    for (let depth = 1; depth > 0 && this.peek(ahead) !== ''; ahead++)
+      depth += Number(this.peek(ahead) === '(') - Number(this.peek(ahead) === ')');
+    return this.peek(ahead);
+  }
+
+  next(): string {
+    return this.#all[this.#at++] ?? '';
+  }
+
+  /** Takes the next token if it is one of these. */
+  take(...words: readonly string[]): string | undefined {
+    return words.includes(this.peek()) ? this.next() : undefined;
+  }
+
+  expect(word: string): void {
+    if (this.take(word) === undefined) throw this.mistake();
+  }
+
+  mistake(): AwkError {
+    return new AwkError(`syntax error at or near ${this.peek().trim() || 'end of line'}`);
+  }
+}
