@@ -102,3 +102,19 @@ it('RUN changes files and owners, so that nginx can run as its own user', () => 
   until('kubectl logs stranger', /client_temp" failed \(13: Permission denied\)/);
   until('kubectl describe pod checked', /image has non-numeric user \(nginx\), cannot verify user is non-root/);
 });
+
+it('a build has stages and arguments, and no step starts a server', () => {
+  const { sh, pass, until } = laptopOf(createCluster('default', { seed: 5, nodes: 1 }).world);
+  pass(60);
+  const dockerfile = `ARG BASE=node:20
+FROM --platform=linux/amd64 \${BASE} AS site
+ARG TEXT=none
+WORKDIR /app
+COPY package*.json ./
+RUN npm ci && mkdir dist && echo $TEXT $(ls *.json) > dist/index.html
+FROM nginx
+COPY --from=site /app/dist /usr/share/nginx/html`;
+  sh(`touch package.json other.json; cat > Dockerfile <<'EOF'\n${dockerfile}\nEOF\n`);
+  sh('docker login -u ann -p x; docker buildx build . --build-arg TEXT=hi --tag=ann/site --push; kubectl run site --image=ann/site');
+  until('kubectl exec site -- curl -s localhost', /^hi package.json\n$/);
+});

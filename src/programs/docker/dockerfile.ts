@@ -70,7 +70,8 @@ export function applyInstruction(
       const files: Record<string, string> = { ...content.files };
       for (const source of words)
         for (const [path, text] of copy(source)) {
-          const isFolder = folder.endsWith('/') || words.length > 1 || path !== '';
+          const isFolder =
+            folder.endsWith('/') || words.length > 1 || path !== '' || Object.keys(files).some((each) => each.startsWith(`${folder}/`));
           const name = path === '' ? source.slice(source.lastIndexOf('/') + 1) : path;
           files[isFolder ? `${folder.replace(/\/$/, '')}/${name}` : folder] = text;
         }
@@ -85,7 +86,6 @@ export function applyInstruction(
       return { ...build, content: { ...content, exposedPorts: [...(content.exposedPorts ?? []), ...ports] } };
     }
     case 'LABEL':
-    case 'ARG':
     case 'VOLUME':
     case 'HEALTHCHECK':
     case 'STOPSIGNAL':

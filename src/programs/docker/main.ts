@@ -10,8 +10,8 @@ import { HttpClient } from '../../wire/http-client.ts';
 import { type ImageName, parseImageName } from '../../wire/image-name.ts';
 import { registryNameOf } from '../images/catalog.ts';
 import type { ImageContent } from '../images/image-content.ts';
-import { applyInstruction, type Build, finishBuild, parseDockerfile, readCommand } from './dockerfile.ts';
-import { runStep } from './run-step.ts';
+import { finishBuild, parseDockerfile } from './dockerfile.ts';
+import { buildStages } from './stages.ts';
 import { installedRuntime } from '../../wire/runtimes.ts';
 import { dockerOnNode } from './on-node.ts';
 
@@ -60,60 +60,66 @@ function* fetchImage(host: Host, name: ImageName): Task<ImageContent> {
 const localImage = ({ disk }: Host, name: ImageName): ImageContent | undefined =>
   disk.read(`${imageFolder}/${name.canonical}`) as ImageContent | undefined;
 
+function parseBuildFlags(args: readonly string[]) {
+  const words = args.flatMap((arg) => /^(--[\w-]+)=(.*)$/s.exec(arg)?.slice(1) ?? arg);
+  const valued = ['-t', '--tag', '-f', '--file', '--build-arg', '--target', '--platform', '--label', '--progress', '--network'];
+  return {
+    valuesOf: (...names: readonly string[]) => words.filter((_, at) => names.includes(words[at - 1] ?? '')),
+    operands: words.filter((word, at) => !word.startsWith('-') && !valued.includes(words[at - 1] ?? '')),
+    isQuiet: words.includes('-q') || words.includes('--quiet'),
+  };
+}
+
 function* build(host: Host, args: readonly string[]): Task<void> {
-  const tags: string[] = [];
-  let file: string | undefined;
-  let folder = '';
-  for (let at = 0; at < args.length; at++) {
-    const arg = args[at] as string;
-    if (arg === '-t' || arg === '--tag') tags.push(args[++at] ?? '');
-    else if (arg === '-f' || arg === '--file') file = args[++at];
-    else if (!arg.startsWith('-')) folder = arg;
-  }
+  const { valuesOf, operands, isQuiet } = parseBuildFlags(args);
+  const [tags, [file], [folder = '']] = [valuesOf('-t', '--tag'), valuesOf('-f', '--file'), operands];
   if (folder === '') throw new DockerError("ERROR: docker: 'docker buildx build' requires 1 argument");
   const cwd = host.env['PWD'] ?? '/';
   const absolute = (path: string): string =>
-    (path.startsWith('/') ? path : `${cwd}/${path}`).replace(/\/\.(?=\/|$)/g, '').replace(/(.)\/$/, '$1');
+    (path.startsWith('/') ? path : `${cwd}/${path}`).replace(/\/\.(?=\/|$)|\/(?=\/)/g, '').replace(/(.)\/$/, '$1');
   const root = absolute(folder);
   const text = host.disk.readText(file === undefined ? `${root}/Dockerfile` : absolute(file));
   if (text === undefined)
     throw new DockerError(
       `ERROR: failed to build: failed to solve: failed to read dockerfile: open ${file ?? 'Dockerfile'}: no such file or directory`,
     );
-  const instructions = parseDockerfile(text);
-  const steps = instructions.length;
-  let made: Build | undefined;
   const copy = (source: string): ReadonlyMap<string, string> => {
     const path = absolute(`${root}/${source}`);
     const single = host.disk.readText(path);
     if (single !== undefined) return new Map([['', single]]);
+    if (source.includes('*')) {
+      const parent = path.slice(0, path.lastIndexOf('/') + 1);
+      const [start = '', end = ''] = path.split('*');
+      const matches = host.disk
+        .list(parent.slice(0, -1) || '/')
+        .filter((each) => each.startsWith(start) && each.endsWith(end) && !each.includes('/', parent.length));
+      return new Map(matches.map((each) => [each.slice(parent.length), host.disk.readText(each) ?? '']));
+    }
     const below = host.disk.list(path).map((each) => [each.slice(path.length + 1), host.disk.readText(each) ?? ''] as const);
     if (below.length === 0)
       throw new DockerError(`ERROR: failed to build: failed to solve: failed to compute cache key: "/${source}": not found`);
     return new Map(below);
   };
-  for (const [at, instruction] of instructions.entries()) {
-    host.output.error(` => [${at + 1}/${steps}] ${instruction.name} ${instruction.rest}\n`);
-    if (instruction.name === 'ARG' && made === undefined) continue;
-    if (instruction.name === 'FROM') {
-      const name = parseName(instruction.rest.split(/\s+/)[0] ?? '');
-      made = {
-        content: localImage(host, name) ?? (yield* fetchImage(host, name)),
-        entrypoint: undefined,
-        command: undefined,
-      };
-    } else if (made === undefined) throw new DockerError('ERROR: failed to build: no build stage in current context');
-    else if (instruction.name === 'RUN')
-      made = { ...made, content: yield* runStep(host as PrivilegedHost, made.content, readCommand(instruction.rest)) };
-    else made = applyInstruction(made, instruction, copy);
-  }
-  if (made === undefined) throw new DockerError('ERROR: failed to build: failed to solve: the Dockerfile cannot be empty');
+  const made = yield* buildStages(host as PrivilegedHost, parseDockerfile(text), {
+    copy,
+    pull: function* (from) {
+      return localImage(host, parseName(from)) ?? (yield* fetchImage(host, parseName(from)));
+    },
+    buildArgs: valuesOf('--build-arg'),
+    target: valuesOf('--target')[0],
+    log: (line) => (isQuiet ? undefined : host.output.error(line)),
+  });
   const { files } = made.content;
-  const image = finishBuild(made, `sha256:${sha256Hex(`${text}${JSON.stringify(files ?? {})}${made.content.digest}`)}`);
+  const image = finishBuild(
+    made,
+    `sha256:${sha256Hex(`${text}${valuesOf('--build-arg', '--target').join('')}${JSON.stringify(files ?? {})}${made.content.digest}`)}`,
+  );
   for (const tag of tags) {
     host.disk.write(`${imageFolder}/${parseName(tag).canonical}`, image);
-    host.output.error(` => naming to ${parseName(tag).canonical}\n`);
+    if (!isQuiet) host.output.error(` => naming to ${parseName(tag).canonical}\n`);
   }
+  if (isQuiet) host.output.write(`${image.digest}\n`);
+  if (args.includes('--push')) for (const tag of tags) yield* push(host, tag);
 }
 
 function* push(host: Host, text = ''): Task<void> {
@@ -167,7 +173,8 @@ function listImages({ disk, output }: Host): void {
 
 export const docker: Program = {
   name: 'docker',
-  *main(host, [command = '', ...args]) {
+  *main(host, words) {
+    const [command = '', ...args] = words[0] === 'buildx' || words[0] === 'image' ? words.slice(1) : words;
     const runtime = installedRuntime(host.disk);
     if (runtime.name === 'docker') return yield* dockerOnNode(host, command, args);
     // Nodes with another runtime have no docker.
@@ -203,6 +210,7 @@ export const docker: Program = {
           host.disk.remove(configPath);
           host.output.write('Removing login credentials for https://index.docker.io/v1/\n');
           return 0;
+        case 'ls':
         case 'images':
           listImages(host);
           return 0;

@@ -9,14 +9,19 @@ import { attributesVariable, imageVariable, readImageAttributes } from '../image
  * Programs that the image lacks are stand-ins. A step that fails does not end the build, because most failures come from the simulation:
  * it has neither the internet nor every file of the base image.
  */
-export function* runStep(host: PrivilegedHost, content: ImageContent, [program = '', ...args]: readonly string[]): Task<ImageContent> {
+export function* runStep(
+  host: PrivilegedHost,
+  content: ImageContent,
+  [program = '', ...args]: readonly string[],
+  buildArgs: Readonly<Record<string, string>>,
+): Task<ImageContent> {
   const { disk, output } = host;
   const root = `/var/lib/docker/build/${host.random.hex(12)}`;
-  const facts = { image: 'the image being built', programs: content.programs, isStandIn: true };
+  const facts = { image: 'the image being built', programs: content.programs, isStandIn: true, servers: [] };
   const shell = host.os.spawn({
     program: 'bash',
     args: ['-c', '"$@"', 'sh', program, ...args],
-    env: { ...content.env, PWD: content.workingDir ?? '/', [imageVariable]: JSON.stringify(facts) },
+    env: { ...buildArgs, ...content.env, PWD: content.workingDir ?? '/', [imageVariable]: JSON.stringify(facts) },
     root,
     imageFiles: { ...content.files, [`${content.workingDir ?? '/tmp'}/.folder`]: '' },
     onOutput: (_, text) => output.error(text),
