@@ -44,7 +44,8 @@ const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 
 export const cloudRequests = {
   Describe: v.object({}),
-  UpdateNodeGroup: v.object({ size: v.optional(count), min: v.optional(count), max: v.optional(count) }),
+  /** `zones` says where the new instances start, one by one. Without it they fill the emptier zone. */
+  UpdateNodeGroup: v.object({ size: v.optional(count), min: v.optional(count), max: v.optional(count), zones: v.optional(v.array(name)) }),
   /** Without `shrink` the group replaces the instance. */
   DeleteInstance: v.object({ name, shrink: v.boolean() }),
   EnsureLoadBalancer: v.object({

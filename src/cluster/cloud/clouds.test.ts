@@ -227,4 +227,15 @@ describe('GKE', () => {
     expect(sh('kubectl get deploy web')).toContain('4/4');
     expect(sh('kubectl get events -n kube-system')).toMatch(/Scale-down: .*node \S+ removed/);
   });
+
+  it('adds a node in the zone that a pending pod needs', () => {
+    const { sh, until } = on('gke');
+    for (const zone of ['us-central1-a', 'us-central1-b']) {
+      const selector = `topology.kubernetes.io/zone=${zone}`;
+      const overrides = JSON.stringify({ spec: { nodeSelector: { 'topology.kubernetes.io/zone': zone } } });
+      sh(`kubectl cordon -l ${selector}; kubectl run ${zone} --image=nginx --overrides='${overrides}'`);
+    }
+    until('kubectl get pods -l run --no-headers | grep -c us-central.*Running', /^2/, 240);
+    expect(sh('kubectl get nodes --no-headers | wc -l')).toBe('5\n');
+  });
 });

@@ -118,7 +118,7 @@ class Account {
       throw new CloudError(`the limits must satisfy 1 <= minimum <= maximum <= ${maxInstances}`);
     if (size < min || size > max) throw new CloudError(`size ${size} is outside the limits of ${group.name}: ${min} to ${max}`);
     this.save({ group: { ...group, size, min, max } });
-    this.resize();
+    this.resize(wanted.zones);
   }
 
   DeleteInstance({ name, shrink }: CloudRequest<'DeleteInstance'>): void {
@@ -129,11 +129,11 @@ class Account {
     this.resize();
   }
 
-  private resize(): void {
+  private resize(zones: readonly string[] = []): void {
     for (const surplus of this.state.instances.slice(this.state.group.size)) this.terminate(surplus);
-    while (this.state.instances.length < this.state.group.size) {
+    for (let at = 0; this.state.instances.length < this.state.group.size; at++) {
       const { serial, instances } = this.state;
-      const instance: Instance = { ...planInstance(this.provider, serial, instances), state: 'pending' };
+      const instance: Instance = { ...planInstance(this.provider, serial, instances, zones[at]), state: 'pending' };
       this.save({ serial: serial + 1, instances: [...instances, instance] });
       this.host.trace.emit<CloudEvent>({ type: 'cloud.instance-requested', name: instance.name });
       this.host.tasks.spawn('launch', this.launch(instance));

@@ -147,9 +147,10 @@ export const isProviderId = (text: string): text is ProviderId => Object.hasOwn(
  * The group's next instance. The group spans two zones and fills the emptier one: with three nodes a disk can move to one other node and
  * not to the third.
  */
-export function planInstance(provider: Provider, serial: number, others: readonly Instance[]): Instance {
+export function planInstance(provider: Provider, serial: number, others: readonly Instance[], wantedZone?: string): Instance {
   const [first, second] = provider.zones;
-  const zone = 2 * others.filter((each) => each.zone === first).length <= others.length ? first : second;
+  const emptier = 2 * others.filter((each) => each.zone === first).length <= others.length ? first : second;
+  const zone = provider.zones.find((each) => each === wantedZone) ?? emptier;
   const addressAt = (index: number): string => `${provider.subnet}.${4 + (index % 190)}`;
   let index = serial;
   while (others.some(({ address }) => address === addressAt(index))) index++;

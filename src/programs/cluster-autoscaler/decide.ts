@@ -44,53 +44,67 @@ function place(view: ClusterView, pod: Pod) {
 }
 
 export interface ScaleUp {
-  readonly newNodes: number;
+  /** The zone of each new node. */
+  readonly zones: readonly string[];
   readonly helped: readonly Pod[];
   /** Pods that get no node, each with the reason. */
   readonly refused: ReadonlyMap<Pod, string>;
 }
 
+export const zoneOf = ({ metadata }: Node): string => metadata.labels?.['topology.kubernetes.io/zone'] ?? '';
+
 /**
- * How many nodes like `template` the pending pods need, by first fit.
- * `upcoming` nodes have been requested already, and the group has `room` for so many more.
+ * Which new nodes the pending pods need, by first fit. `templates` holds a node for each zone, and the emptiest zone that helps is chosen.
+ * Nodes in the `upcoming` zones have been requested already, and the group has `room` for so many more.
  */
-export function decideScaleUp(snapshot: Snapshot, pending: readonly Pod[], template: Node, upcoming: number, room: number): ScaleUp {
+export function decideScaleUp(
+  snapshot: Snapshot,
+  pending: readonly Pod[],
+  templates: readonly Node[],
+  upcoming: readonly string[],
+  room: number,
+): ScaleUp {
   const view = simulate(snapshot);
-  const daemons = podsOn(snapshot, template).filter(belongsToNode);
   let serial = 0;
-  const addNode = (): string => {
+  const addNode = (template: Node): string => {
     const name = `template-node-${serial++}`;
     view.cache.setNode({
       ...template,
       metadata: { name, labels: { ...template.metadata.labels, 'kubernetes.io/hostname': name } },
       spec: {},
     });
-    for (const pod of daemons)
+    for (const pod of podsOn(snapshot, template).filter(belongsToNode))
       view.cache.setPod(placedOn({ ...pod, metadata: { ...pod.metadata, uid: `${name}/${pod.metadata.uid}` } }, name));
     return name;
   };
-  while (serial < upcoming) addNode();
-  const added = new Set<string>();
+  for (const zone of upcoming) addNode(templates.find((each) => zoneOf(each) === zone) ?? (templates[0] as Node));
+  /** Node name -> zone. */
+  const added = new Map<string, string>();
+  const sizeOf = (template: Node): number =>
+    [...snapshot.nodes.map(zoneOf), ...upcoming, ...added.values()].filter((zone) => zone === zoneOf(template)).length;
+  /** Returns the reason if no new node helps. */
+  const addNodeFor = (pod: Pod): string | undefined => {
+    if (added.size >= room) return 'max node group size reached';
+    let reason = '';
+    for (const template of [...templates].sort((one, other) => sizeOf(one) - sizeOf(other))) {
+      const name = addNode(template);
+      const outcome = place(view, pod);
+      if (outcome.node !== undefined) return void added.set(name, zoneOf(template));
+      view.cache.removeNode(name);
+      reason = (outcome.refused.get(name) ?? outcome.preFilterRefusal)?.reasons.join(', 1 ') ?? '';
+    }
+    return reason;
+  };
   const helped: Pod[] = [];
   const refused = new Map<Pod, string>();
   for (const pod of pending) {
     const { node } = place(view, pod);
-    if (node !== undefined) {
-      if (added.has(node)) helped.push(pod);
-    } else if (added.size >= room) refused.set(pod, 'max node group size reached');
-    else {
-      const name = addNode();
-      const outcome = place(view, pod);
-      if (outcome.node === undefined) {
-        view.cache.removeNode(name);
-        refused.set(pod, (outcome.refused.get(name) ?? outcome.preFilterRefusal)?.reasons.join(', 1 ') ?? '');
-      } else {
-        added.add(name);
-        helped.push(pod);
-      }
-    }
+    if (node !== undefined && !added.has(node)) continue;
+    const reason = node === undefined ? addNodeFor(pod) : undefined;
+    if (reason === undefined) helped.push(pod);
+    else refused.set(pod, reason);
   }
-  return { newNodes: added.size, helped, refused };
+  return { zones: [...added.values()], helped, refused };
 }
 
 /** Requests divided by allocatable, for CPU or memory, whichever is higher. Actual usage plays no part. */

@@ -15,7 +15,7 @@ import { refs, v1 } from '../../client/resources.ts';
 import type { Task } from '../../kernel/task.ts';
 import { CloudError, type Instance, type NodeGroup } from '../../wire/cloud.ts';
 import { VolumeBinder } from '../kube-scheduler/volumes.ts';
-import { computeUtilization, decideScaleUp, decideUnremovable, podsToMove, type Snapshot } from './decide.ts';
+import { computeUtilization, decideScaleUp, decideUnremovable, podsToMove, type Snapshot, zoneOf } from './decide.ts';
 import type { ClusterAutoscalerEvent } from './events.ts';
 import { Provisioning } from './provisioning.ts';
 
@@ -77,8 +77,8 @@ class Autoscaler {
   private noScaleDownUntilMs = 0;
   /** The node that is being drained. One node is removed at a time. */
   private removing: string | undefined;
-  /** A healthy node of the group. New nodes are expected to look like it. */
-  private template: Node | undefined;
+  /** A healthy node of each zone that the group has had one in. New nodes are expected to look like it. */
+  private readonly templates = new Map<string, Node>();
   private status: ApiObject & { readonly data?: { readonly status: string } } = statusMap;
 
   constructor(
@@ -104,8 +104,13 @@ class Autoscaler {
     this.checkTimeout(group, upcoming);
     // The next scan sees the smaller group.
     if (lost.length > 0 && group.size > group.min) return yield* this.removeUnregistered(lost.slice(0, group.size - group.min));
-    this.template = members.findLast(isUsable) ?? this.template;
-    const hasGrown = yield* this.scaleUp(snapshot, group, upcoming);
+    for (const node of members.filter(isUsable)) this.templates.set(zoneOf(node), node);
+    const starting = instances.filter((each) => !lost.includes(each) && !started.some(({ metadata }) => metadata.name === each.name));
+    const hasGrown = yield* this.scaleUp(
+      snapshot,
+      group,
+      starting.map(({ zone }) => zone),
+    );
     const unremovable = yield* this.scaleDown(snapshot, group, started);
     const activity = { status: hasGrown || upcoming > 0 ? 'InProgress' : 'NoActivity' };
     const candidates = this.unneededSinceMs.size;
@@ -135,13 +140,19 @@ class Autoscaler {
     }
   }
 
-  private *scaleUp(snapshot: Snapshot, { name, size, max }: NodeGroup, upcoming: number): Task<boolean> {
+  private *scaleUp(snapshot: Snapshot, { name, size, max }: NodeGroup, upcoming: readonly string[]): Task<boolean> {
     const { host, cloud } = this.context;
     const pending = snapshot.pods.filter(needsNode);
-    if (pending.length === 0 || this.template === undefined) return false;
+    if (pending.length === 0 || this.templates.size === 0) return false;
     const isBackedOff = this.provisioning.isBackedOff(host.clock.nowMs());
-    const { newNodes, helped, refused } = decideScaleUp(snapshot, pending, this.template, upcoming, isBackedOff ? 0 : max - size);
-    if (newNodes === 0) {
+    const { zones, helped, refused } = decideScaleUp(
+      snapshot,
+      pending,
+      [...this.templates.values()],
+      upcoming,
+      isBackedOff ? 0 : max - size,
+    );
+    if (zones.length === 0) {
       for (const [pod, reason] of refused)
         this.record(
           'Pod',
@@ -151,10 +162,10 @@ class Autoscaler {
         );
       return false;
     }
-    const to = size + newNodes;
+    const to = size + zones.length;
     host.trace.emit<ClusterAutoscalerEvent>({ type: 'autoscaler.scale-up', group: name, from: size, to });
     this.recordStatusEvent('ScaledUpGroup', `Scale-up: setting group ${name} size to ${to} instead of ${size} (max: ${max})`);
-    yield* cloud.call('UpdateNodeGroup', { size: to });
+    yield* cloud.call('UpdateNodeGroup', { size: to, zones: [...zones] });
     this.provisioning.noteScaleUp(host.clock.nowMs());
     this.recordStatusEvent('ScaledUpGroup', `Scale-up: group ${name} size set to ${to} instead of ${size} (max: ${max})`);
     for (const pod of helped)
