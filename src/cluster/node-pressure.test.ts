@@ -20,7 +20,7 @@ it('memory: a limit kills the container; pressure evicts the pod of lowest prior
   sh('kubectl delete pod limited; kubectl create priorityclass high --value=10; kubectl create priorityclass low --value=-10');
   apply(
     pod('greedy', hog('2G')) +
-      pod('honest', `${hog('3G')}, resources: {requests: {memory: 3Gi}}`, 'priorityClassName: low') +
+      pod('honest', `${hog('3G')}, resources: {requests: {memory: 3100Mi}}`, 'priorityClassName: low') +
       pod('important', hog('3G'), 'priorityClassName: high'),
   );
   pass(45);
