@@ -20,7 +20,7 @@ test('the menu exhausts memory and disk, and the page says why pods were evicted
   await terrarium.type('kubectl create deployment big --image=nginx --replicas=0; kubectl set resources deployment big --requests=cpu=64');
   await terrarium.type('kubectl scale deployment big --replicas=30');
   await page.getByRole('button', { name: /^30 (pods )?wait/ }).click();
-  await expect(page.getByText('Insufficient cpu')).toBeVisible();
+  await expect(page.getByText(/^FailedScheduling .*Insufficient cpu/)).toBeVisible();
 
   await terrarium.machine('w1-k8s').click({ button: 'right' });
   await item('Disk').click();

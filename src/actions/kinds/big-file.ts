@@ -20,7 +20,7 @@ export const bigFile: ActionKind<typeof schema, typeof texts> = {
   texts,
   validate: (world, { machine }) => requirePower(world, machine),
   apply(world, { machine, exists }) {
-    world.spawn(machine, { program: 'bash', args: ['-c', lineFor(exists)], privileged: true });
+    world.spawn(machine, { program: 'sh', args: ['-c', lineFor(exists)], privileged: true });
   },
   undo: (action) => ({ ...action, exists: false }),
   describe: ({ machine, exists }) => ({
