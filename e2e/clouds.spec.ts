@@ -32,14 +32,27 @@ test('a cloud hides its masters, builds a load balancer, and says that it ignore
   await expect(page.locator('[data-object="NetworkPolicy/deny"]')).toContainText('not enforced');
 });
 
-test("the menu starts a cluster with another mode of kube-proxy, and its nodes have that mode's rules", async ({ terrarium }) => {
+test("kube-proxy's card starts a cluster with another mode, and the old cluster is kept", async ({ terrarium }) => {
   const { page } = terrarium;
   await terrarium.open();
   await page.locator('[data-choice="play"]').click();
   await terrarium.up();
-  await page.getByRole('banner').getByRole('button', { name: /more/i }).click();
-  await page.getByRole('menuitem', { name: terrarium.t('software.proxyMode') }).click();
+  await terrarium.thing('process:w1-k8s/containerd').click();
+  await expect(page.getByRole('button', { name: terrarium.t('software.runtime') })).toBeVisible();
+  await page.locator('[data-machine="w1-k8s"]').getByText('kube-proxy').click();
+  await expect(page.locator('[data-inspector]')).toContainText('Its mode is iptables.');
+  await terrarium.type('kubectl create deployment web --image=nginx');
+  await expect(page.locator('[data-object="Deployment/web"]')).toBeVisible();
+  await expect(page.locator('[data-watch-story]')).toBeVisible();
+  await terrarium.press('software.proxyMode');
   await page.getByText(terrarium.t('software.ipvs')).click();
+  await expect(page.locator('[data-object="Deployment/web"]')).toHaveCount(0);
+  expect(await page.locator('[data-watch-story]').count(), 'the offer belongs to the old cluster').toBe(0);
   await terrarium.type('ssh w1-k8s ipvsadm -Ln');
   await expect(terrarium.terminal).toContainText('10.96.0.1:443 rr');
+
+  await expect.poll(() => page.evaluate(() => localStorage.getItem('terrarium.place'))).toContain('previousLink');
+  await page.reload();
+  await terrarium.press('page:top.previous');
+  await expect(page.locator('[data-object="Deployment/web"]')).toBeVisible();
 });

@@ -1,13 +1,13 @@
 // The items of the top bar's "More" menu: settings, dialogs, and the choice of cluster.
 import { maxPageNodes, newRun } from '../../session/opening.ts';
 import { t } from 'i18next';
-import { cloudPresets, presetNames, proxyModes, runtimeNames, type Run } from '../../session/protocol.ts';
+import { presetNames } from '../../session/protocol.ts';
 import type { MenuItem, MenuItems } from '../design/Menu.tsx';
 import { setLanguage } from '../i18n/i18n.ts';
-import { startPreset, startRun } from '../store/boot.ts';
 import { returnToOwnCluster } from '../store/disaster.ts';
 import { runStore } from '../store/run-store.ts';
 import { settingsStore } from '../store/settings.ts';
+import { returnToPreviousCluster, softwareMenu, switchCluster } from '../store/switch-cluster.ts';
 import { select, viewStore, type Dialog } from '../store/view-store.ts';
 import { scene } from '../store/scene-store.ts';
 
@@ -15,26 +15,28 @@ const opens = (dialog: Dialog, label: string): MenuItem => ({ label, run: () => 
 
 export function moreItems(isPhone: boolean): MenuItems {
   const { language, theme } = settingsStore.getState();
-  const { isProjector, ownCluster } = viewStore.getState();
+  const { isProjector, ownCluster, previousCluster } = viewStore.getState();
   const { run } = runStore.getState();
   const otherTheme = theme === 'dark' ? 'light' : 'dark';
   const presets = presetNames
     .filter((name) => name !== 'conformance')
-    .map((name) => ({ label: t(`preset.${name}`), isChecked: name === run?.preset, run: () => startPreset(name) }));
+    .map((name) => ({ label: t(`preset.${name}`), isChecked: name === run?.preset, run: () => void switchCluster(newRun(name)) }));
   // A phone's picture has room for only a few machines.
   const machines = [...scene.store.getState().machines.values()].map(({ id, name }) => ({ label: name, run: () => select(id) }));
   const sizes = [20, 100, 250, maxPageNodes].map((nodes) => ({
     label: t(nodes === maxPageNodes ? 'size.largest' : 'size.workers', { nodes: nodes.toLocaleString(language) }),
     isChecked: nodes === run?.nodes,
-    run: () => startRun(newRun(run?.preset === 'ha' ? 'ha' : 'default', run?.seed, nodes)),
+    run: () => void switchCluster(newRun(run?.preset === 'ha' ? 'ha' : 'default', run?.seed, nodes)),
   }));
   return [
     isPhone && { label: language === 'ko' ? 'English' : '한국어', run: () => void setLanguage(language === 'ko' ? 'en' : 'ko') },
     isPhone && ownCluster !== undefined && { label: t('top.back', { ns: 'page' }), run: returnToOwnCluster },
+    ownCluster === undefined && previousCluster !== undefined && { label: t('top.previous', { ns: 'page' }), run: returnToPreviousCluster },
     isPhone && { label: t('top.machines', { ns: 'page' }), items: machines },
     { label: t('top.cluster', { ns: 'page' }), items: presets },
     { label: t('size.title'), items: sizes },
-    ...softwareItems(run),
+    softwareMenu('proxyMode'),
+    softwareMenu('runtime'),
     opens('providers', t('title', { ns: 'providers' })),
     opens('questions', t('ask.title', { ns: 'panels' })),
     opens('class', t('class.title', { ns: 'panels' })),
@@ -46,23 +48,4 @@ export function moreItems(isPhone: boolean): MenuItems {
     },
     opens('help', t('top.help', { ns: 'page' })),
   ];
-}
-
-const software = [
-  ['proxyMode', proxyModes],
-  ['runtime', runtimeNames],
-] as const;
-
-/** Submenus that start the present preset again with another kube-proxy mode or container runtime. */
-function softwareItems(run: Run | undefined): MenuItems {
-  // A provider chooses for its customers, and on bare machines the user runs kubeadm.
-  if (run === undefined || run.preset === 'bare' || run.preset === 'conformance' || cloudPresets.includes(run.preset)) return [];
-  return software.map(([field, values]) => ({
-    label: t(`software.${field}`),
-    items: values.map((value) => ({
-      label: t(`software.${value}`),
-      isChecked: value === (run[field] ?? values[0]),
-      run: () => startRun({ ...run, inputs: [], [field]: value }),
-    })),
-  }));
 }

@@ -3,6 +3,7 @@ import type { PresetName, Run } from '../../session/protocol.ts';
 import { openingMs } from '../../session/opening.ts';
 import { newRun, session } from './session-client.ts';
 import { runStore } from './run-store.ts';
+import { storyStore } from './story-store.ts';
 import { viewStore } from './view-store.ts';
 
 export interface StartOptions {
@@ -16,6 +17,7 @@ export interface StartOptions {
 export function startRun(run: Run, options: StartOptions = {}): void {
   // Another cluster is seen as a whole; a link brings its own view.
   if (run.inputs.length === 0) viewStore.setState({ camera: undefined });
+  storyStore.setState({ offered: undefined });
   session.control({
     control: 'start',
     run,

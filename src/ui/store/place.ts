@@ -21,21 +21,27 @@ export async function keepPlace(): Promise<void> {
   if (embedOptions !== undefined) return;
   // The reader's own cluster still waits behind the lesson or disaster that is restored.
   const kept = readPlace();
-  const own = kept && (await loadLinks()).decodeLink(kept.ownLink).value;
-  if (own !== undefined) viewStore.setState({ ownCluster: { run: own.run, atMs: own.momentMs ?? 0 } });
+  if (kept !== undefined) {
+    const { decodeLink } = await loadLinks();
+    const [ownCluster, previousCluster] = [kept.ownLink, kept.previousLink]
+      .map((link) => decodeLink(link).value)
+      .map((value) => value && { run: value.run, atMs: value.momentMs ?? 0 });
+    viewStore.setState({ ownCluster, previousCluster });
+  }
   let saved = '';
   const save = async (): Promise<void> => {
     // Loaded even when there is nothing to save, so that the first command does not pay for it.
     const { encodeLink } = await import('../../session/encode-link.ts');
     const { inputs, endMs, isRecorded, phase } = runStore.getState();
     if (isRecorded || phase !== 'live') return;
-    const { ownCluster } = viewStore.getState();
-    if (inputs === 0 && ownCluster === undefined) return forgetPlace();
+    const { ownCluster, previousCluster } = viewStore.getState();
+    if (inputs === 0 && ownCluster === undefined && previousCluster === undefined) return forgetPlace();
     const { told } = storyStore.getState();
     const run = await session.query<Run>({ query: 'run' });
     const place = JSON.stringify({
       link: encodeLink({ run, momentMs: endMs }),
       ownLink: ownCluster && encodeLink({ run: ownCluster.run, momentMs: ownCluster.atMs }),
+      previousLink: previousCluster && encodeLink({ run: previousCluster.run, momentMs: previousCluster.atMs }),
       ...(told === undefined || told.isAtEnd ? {} : { root: told.story.root, step: told.story.steps.length }),
     });
     if (place === saved || place.length > maxCharacters) return;
@@ -76,15 +82,28 @@ function forgetPlace(): void {
   }
 }
 
-export function readPlace():
-  { readonly link: string; readonly ownLink: string; readonly root?: number; readonly step?: number } | undefined {
+interface Place {
+  readonly link: string;
+  readonly ownLink: string;
+  readonly previousLink: string;
+  readonly root?: number;
+  readonly step?: number;
+}
+const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
+
+export function readPlace(): Place | undefined {
   try {
     const kept: unknown = JSON.parse(localStorage.getItem(key) ?? 'null');
     if (typeof kept !== 'object' || kept === null) return undefined;
-    const { link, ownLink, root, step } = kept as Readonly<Record<string, unknown>>;
+    const { link, ownLink, previousLink, root, step } = kept as Readonly<Record<string, unknown>>;
     if (typeof link !== 'string') return undefined;
     const isTold = Number.isSafeInteger(root) && Number.isSafeInteger(step);
-    return { link, ownLink: typeof ownLink === 'string' ? ownLink : '', ...(isTold ? { root: root as number, step: step as number } : {}) };
+    return {
+      link,
+      ownLink: textOf(ownLink),
+      previousLink: textOf(previousLink),
+      ...(isTold ? { root: root as number, step: step as number } : {}),
+    };
   } catch {
     return undefined;
   }

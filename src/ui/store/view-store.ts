@@ -32,6 +32,8 @@ export interface ViewState {
   readonly drawers: readonly Drawer[];
   /** The reader's cluster, while another one is shown for a disaster or a lesson. */
   readonly ownCluster: { readonly run: Run; readonly atMs: number } | undefined;
+  /** The last cluster that the reader worked on and then replaced with another one. */
+  readonly previousCluster: ViewState['ownCluster'];
   /** A line is being drawn across the picture, to cut it in two. */
   readonly drawingCut: boolean;
   readonly phoneTab: PhoneTab;
@@ -53,6 +55,7 @@ export const viewStore = createStore<ViewState>(() => ({
   isProjector: new URLSearchParams(globalThis.location?.search).has('projector'),
   drawers: [],
   ownCluster: undefined,
+  previousCluster: undefined,
   drawingCut: false,
   phoneTab: 'story',
   dialog: undefined,

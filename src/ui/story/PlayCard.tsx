@@ -4,6 +4,7 @@ import { Button } from '../design/Button.tsx';
 import { clock } from '../i18n/format.ts';
 import { useSay } from '../i18n/say.ts';
 import { useRun } from '../store/run-store.ts';
+import { returnToPreviousCluster } from '../store/switch-cluster.ts';
 import { retell } from '../store/telling.ts';
 import { useView, viewStore } from '../store/view-store.ts';
 import { BareGuide } from './BareGuide.tsx';
@@ -20,6 +21,7 @@ export function PlayCard() {
   const moments = useRun((run) => run.moments);
   const isBare = useRun((run) => run.run?.preset === 'bare');
   const isAway = useView((view) => view.ownCluster !== undefined);
+  const hasPrevious = useView((view) => view.previousCluster !== undefined);
   const title = isAway ? 'play.practice' : 'play.title';
   const done = moments.filter(({ lane }) => lane === 'input' || lane === 'fault').slice(-maxDone);
   return (
@@ -30,6 +32,11 @@ export function PlayCard() {
         {isAway && (
           <Button className={css.choice} onClick={returnToOwnCluster}>
             {t('top.back')}
+          </Button>
+        )}
+        {hasPrevious && !isAway && (
+          <Button className={css.choice} onClick={returnToPreviousCluster}>
+            {t('top.previous')}
           </Button>
         )}
         {!isBare && !isAway && (

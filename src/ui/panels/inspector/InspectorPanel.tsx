@@ -8,6 +8,7 @@ import { useView } from '../../store/view-store.ts';
 import { About } from './About.tsx';
 import { Details } from './Details.tsx';
 import { Facts } from './Facts.tsx';
+import { Software } from './Software.tsx';
 import css from '../panels.module.css';
 
 export function InspectorPanel() {
@@ -21,6 +22,7 @@ export function InspectorPanel() {
   return (
     <div key={selected} className={css.inspector} data-inspector tabIndex={0} role="group" aria-label={t('tab.inspector', { ns: 'ui' })}>
       <About thing={selected} />
+      {record?.table === 'process' && <Software process={record} />}
       <div className={css.act}>
         {buttons.map(({ label, run, isDanger }) => (
           <Button key={label} kind={isDanger === true ? 'danger' : 'plain'} onClick={run}>

@@ -1,9 +1,10 @@
 // One card that compares the managed clouds, other platforms and the installers. The facts and their dates are in i18n/*/providers.json.
 import { useTranslation } from 'react-i18next';
+import { newRun } from '../../../session/opening.ts';
 import { Button } from '../../design/Button.tsx';
 import { DialogFrame } from '../../design/DialogFrame.tsx';
 import { DialogTabs } from '../../design/DialogTabs.tsx';
-import { startPreset } from '../../store/boot.ts';
+import { switchCluster } from '../../store/switch-cluster.ts';
 import { closeDialog } from '../../store/view-store.ts';
 import css from './providers.module.css';
 
@@ -28,7 +29,7 @@ export function ProvidersDialog() {
       <Button
         onClick={() => {
           closeDialog();
-          startPreset(cloud);
+          void switchCluster(newRun(cloud));
         }}
       >
         {t('start')}

@@ -1,0 +1,31 @@
+// On the cards of kube-proxy and the container runtime: which one runs, and a menu that starts a cluster with another.
+import { useTranslation } from 'react-i18next';
+import type { ProcessRecord } from '../../../scene/records.ts';
+import { chipProgram } from '../../canvas/layout.ts';
+import { MenuButton } from '../../design/MenuButton.tsx';
+import { softwareMenu } from '../../store/switch-cluster.ts';
+import { useAnswer } from './ask.ts';
+import css from '../panels.module.css';
+
+export function Software({ process }: { readonly process: ProcessRecord }) {
+  const { t } = useTranslation('about');
+  const isProxy = chipProgram(process) === 'kube-proxy';
+  // The process knows best: the reader may have changed its ConfigMap.
+  const rules = useAnswer<{ readonly mode: string } | null>(
+    isProxy ? { query: 'view', machine: process.machine, process: process.name, view: 'rules' } : undefined,
+  );
+  if (!isProxy && chipProgram(process) !== 'containerd') return null;
+  const menu = softwareMenu(isProxy ? 'proxyMode' : 'runtime');
+  return (
+    <>
+      <p className={css.about}>{isProxy ? rules && t('proxyMode', { mode: rules.mode }) : t('runtimeIs')}</p>
+      {menu !== false && (
+        <div className={css.act}>
+          <MenuButton label={menu.label} items={() => menu.items}>
+            {menu.label}…
+          </MenuButton>
+        </div>
+      )}
+    </>
+  );
+}
