@@ -63,9 +63,22 @@ test('a policy lights its pods, and a packet that it drops is marked on the node
   const node = await pod.getAttribute('data-node');
   await page.locator('[data-object="NetworkPolicy/deny-all"]').click();
   await expect(page.locator('[data-thing^="pod:"][data-chosen="true"]')).toHaveCount(1);
+  const card = page.locator('[data-inspector]');
+  await expect(card).toContainText('It selects all pods in namespace default. It allows no incoming connections.');
+  await expect(card.locator('pre:visible')).toContainText('policyTypes');
+  await expect(card.locator('pre:visible')).not.toContainText('last-applied');
+  await expect(card.locator('pre:visible')).toHaveCSS('white-space', 'pre');
   await expect(page.locator('[data-drop]')).toHaveCount(0);
   await terrarium.type("ssh m-k8s curl -m 1 $(kubectl get pod web -o 'jsonpath={.status.podIP}')");
   await expect(page.locator(`[data-drop="${node}"]`)).toHaveText('Packet dropped: policy deny-all');
   await terrarium.speed(50);
   await expect(page.locator('[data-drop]')).toHaveCount(0);
+  await terrarium.speed(1);
+
+  await terrarium.type('kubectl expose pod web --port=80');
+  await page.locator('[data-object="Service/web"]').click();
+  await expect(card).toContainText(/Its address is 10\..* 1 endpoint is ready\. Port 80\/TCP leads to pod port 80\.The line/);
+  await terrarium.type('kubectl label pod web run-');
+  await expect(card).toContainText('It has no ready endpoints. It needs a ready pod with run=web.');
+  await expect(card).not.toContainText('The line');
 });

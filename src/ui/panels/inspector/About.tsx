@@ -1,9 +1,11 @@
 // One or two sentences about the chosen thing: what it is for, and how it is now.
 import { useTranslation } from 'react-i18next';
+import { selects } from '../../../scene/impact.ts';
 import { jobOf, policyAgent } from '../../../scene/well-known.ts';
 import { chipProcess, processLook, sideOf } from '../../canvas/looks.ts';
 import { useScene } from '../../store/scene-store.ts';
 import { parseThing } from '../../store/view-store.ts';
+import { NetworkSummary } from './NetworkSummary.tsx';
 import css from '../panels.module.css';
 
 type Lookup = (key: string, options?: Record<string, unknown>) => string;
@@ -36,13 +38,19 @@ export function About({ thing }: { readonly thing: string }) {
     }
     const object = scene.objects.get(thing);
     if (object === undefined) return rest;
-    const keys: Record<string, string> = { Service: 'service', NetworkPolicy: scene.objects.has(policyAgent) ? 'policy' : 'idlePolicy' };
+    const hasLine = object.kind === 'Service' && [...scene.pods.values()].some((pod) => pod.mark === 'ready' && selects(object, pod));
+    const keys: Record<string, string> = {
+      Service: hasLine ? 'service.line' : 'service.is',
+      NetworkPolicy: scene.objects.has(policyAgent) ? 'policy' : 'idlePolicy',
+    };
     return [`${object.kind} ${object.name}`, say(keys[object.kind] ?? 'object')].join('\n');
   });
+  const chosen = useScene((scene) => scene.objects.get(thing));
   const [title = '', ...sentences] = text.split('\n');
   return (
     <>
       <h2 className={css.chosen}>{title}</h2>
+      {(chosen?.kind === 'Service' || chosen?.kind === 'NetworkPolicy') && <NetworkSummary object={chosen} />}
       <p className={css.about}>{sentences.filter((sentence) => sentence !== '').join(' ')}</p>
     </>
   );

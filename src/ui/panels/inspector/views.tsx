@@ -1,6 +1,7 @@
 // The readable views of a thing: its YAML, events, logs, the chain of causes, Raft's log, the rules of a proxy.
 import { useTranslation } from 'react-i18next';
 import { stringify } from 'yaml';
+import type { ObjectMeta } from '../../../api/meta/object.ts';
 import type { WhyStep } from '../../../session/protocol.ts';
 import { clock } from '../../i18n/format.ts';
 import { useSay } from '../../i18n/say.ts';
@@ -23,8 +24,11 @@ interface ObjectProps {
   readonly name: string;
 }
 
+const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration';
+
 export function ObjectYaml({ apiVersion, resource, namespace, name }: ObjectProps) {
-  const object = useAnswer<{ readonly metadata?: { readonly managedFields?: unknown } } | undefined>({
+  const { t } = useTranslation('panels');
+  const object = useAnswer<{ readonly metadata?: Partial<ObjectMeta> } | undefined>({
     query: 'object',
     apiVersion,
     resource,
@@ -33,10 +37,20 @@ export function ObjectYaml({ apiVersion, resource, namespace, name }: ObjectProp
   });
   if (object === undefined || object === null) return <Nothing />;
   const { managedFields: _left, ...metadata } = object.metadata ?? {};
+  const { [lastApplied]: applied, ...others } = metadata.annotations ?? {};
+  const annotations = Object.keys(others).length === 0 ? undefined : others;
   return (
-    <pre className={panels.code} tabIndex={0}>
-      {stringify({ ...object, metadata }, { version: '1.1' })}
-    </pre>
+    <>
+      <pre className={`${panels.code} ${css.unwrapped}`} tabIndex={0}>
+        {stringify({ ...object, metadata: { ...metadata, annotations } }, { version: '1.1' })}
+      </pre>
+      {applied !== undefined && (
+        <details>
+          <summary className={panels.soft}>{t('inspector.lastApplied')}</summary>
+          <pre className={panels.code} tabIndex={0}>{`${lastApplied}: ${applied}`}</pre>
+        </details>
+      )}
+    </>
   );
 }
 
@@ -192,7 +206,7 @@ export function Rules({ machine, process }: { readonly machine: string; readonly
   const rules = useAnswer<{ readonly mode: string; readonly text: string }>({ query: 'view', machine, process, view: 'rules' });
   if (rules === undefined || rules === null) return <Nothing />;
   return (
-    <pre className={panels.code} tabIndex={0}>
+    <pre className={`${panels.code} ${css.unwrapped}`} tabIndex={0}>
       {rules.text}
     </pre>
   );

@@ -1,0 +1,33 @@
+// The sentences on the cards of a Service and a NetworkPolicy.
+import { createInstance } from 'i18next';
+import { expect, test } from 'vitest';
+import type { Service } from '../../../api/generated/core-v1.ts';
+import type { NetworkPolicy } from '../../../api/generated/networking-v1.ts';
+import about from '../../i18n/en/about.json' with { type: 'json' };
+import { describePolicy, describeService } from './network-texts.ts';
+
+const texts = createInstance();
+await texts.init({ lng: 'en', resources: { en: { about } }, interpolation: { escapeValue: false } });
+const t = texts.getFixedT('en', 'about');
+const policy = (spec: NetworkPolicy['spec']) => describePolicy(t, { metadata: { namespace: 'shop' }, spec } as NetworkPolicy);
+const service = (spec: Service['spec'], ready: number) => describeService(t, { spec } as Service, ready).join(' ');
+
+test('a policy without rules allows nothing, and an empty rule allows everything', () => {
+  expect(policy({ policyTypes: ['Ingress', 'Egress'], egress: [{}] })).toEqual([
+    'It selects all pods in namespace shop.',
+    'It allows no incoming connections.',
+    'It allows connections to anywhere (any port).',
+  ]);
+});
+
+test('two selectors in one peer both apply, and two peers are alternatives', () => {
+  const from = [{ podSelector: { matchLabels: { app: 'web' } }, namespaceSelector: {} }, { ipBlock: { cidr: '10.0.0.0/8' } }];
+  expect(policy({ policyTypes: ['Ingress'], ingress: [{ from, ports: [{ port: 80, endPort: 90 }] }] })[1]).toBe(
+    'It allows connections from pods with app=web in any namespace, or 10.0.0.0/8 (80-90/TCP).',
+  );
+});
+
+test('a headless Service has no address, and an alias has no endpoints to miss', () => {
+  expect(service({ clusterIP: 'None' }, 1)).toBe('It has no address of its own: DNS returns those of its pods. 1 endpoint is ready.');
+  expect(service({ type: 'ExternalName', externalName: 'db.example' }, 0)).toBe('It is a DNS alias for db.example.');
+});
