@@ -28,8 +28,24 @@ test('a cloud hides its masters, builds a load balancer, and says that it ignore
   await expect(page.locator('[data-inspector]')).toContainText('public addresses of Services and Ingresses stop answering');
   await expect(page.locator('[data-inspector]').getByRole('row', { name: /:10256\/healthz passes/ })).toHaveCount(3);
 
+  await expect(page.locator('[data-inspector] h2')).toHaveText('load balancer');
+  await expect(page.locator('[data-inspector]')).not.toContainText('GKE');
+
   await terrarium.type(`echo '${policy}' | kubectl apply -f -`);
   await expect(page.locator('[data-object="NetworkPolicy/deny"]')).toContainText('not enforced');
+  await page.getByTitle('Tell it again').filter({ hasText: 'echo' }).click();
+  await expect(page.locator('[data-story] details[open]')).toContainText('A NetworkPolicy says');
+  await terrarium.leaveStory();
+
+  // The Service has no pods, so every request fails.
+  await terrarium.panel('traffic');
+  await terrarium.press('traffic.start');
+  await terrarium.goOn();
+  await expect(page.locator('[data-traffic-success]')).toHaveText('0%');
+  await expect(page.locator('[data-traffic-latency]')).toHaveText('–');
+  await terrarium.machine('traffic').click();
+  await expect(page.locator('[data-inspector] h2')).toHaveText('visitors');
+  await expect(page.locator('[data-reason]')).toContainText('their requests');
 });
 
 test("kube-proxy's card starts a cluster with another mode, and the old cluster is kept", async ({ terrarium }) => {

@@ -22,6 +22,7 @@ export function reasonFor({ machines, nodes, pods, processes }: Tables, id: stri
   if (!machine.on) return reason('no-power', { node: machine.name });
   if (process !== undefined) return reasonForProcess(process, machine, processes);
   if (machine.provider !== undefined && machine.role === 'master') return reason('managed');
+  if (machine.role === 'traffic') return reason('visitors');
   if (machine.role !== 'master' && machine.role !== 'worker') return reason('outside');
   const node = nodes.get(machine.name);
   return reason(node === undefined ? 'no-node' : `node-${node.ready}`);

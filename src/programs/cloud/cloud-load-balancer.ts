@@ -60,10 +60,10 @@ class Balancers {
     if (!sameJson(healthy, next.healthy)) yield* cloud.call('ReportHealth', { healthy });
   }
 
-  /** The health checks of all load balancers. `front` is a load balancer's own address. */
+  /** The health checks of all load balancers. `front` is the name or address that a load balancer publishes. */
   private targets(): readonly { readonly front: string; readonly address: string }[] {
     const ofNodes = this.state.loadBalancers.flatMap((each) =>
-      this.nodesOf(each).map((ip) => ({ front: each.address, address: checkOf(each, ip) })),
+      this.nodesOf(each).map((ip) => ({ front: each.hostname ?? each.address, address: checkOf(each, ip) })),
     );
     const ofPods = this.state.httpBalancers.flatMap(({ address: front, config }) =>
       config.backends.flatMap(({ endpoints, healthPath }) => endpoints.map((each) => ({ front, address: each + healthPath }))),

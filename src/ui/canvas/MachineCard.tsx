@@ -76,6 +76,13 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
   // Omit the state label if space is short or the state is normal.
   const isNarrow = face === 'small' || face === 'column' || face === 'rows';
   const isQuiet = box.w < 100 || (isNarrow && health === 'ready' && !isCutOff);
+  const title = (): string => {
+    if (name.length <= 20) return face === 'small' || box.w < 110 || (layout.isPhone && face !== 'thumb') ? shortName : name;
+    // A cloud's node shows its host name, without the domain, where that fits beside its state.
+    const [host = name] = name.split('.');
+    const needed = face === 'small' ? host.length * 7 + 80 : host.length * 9.5 + 60 + stateWord().length * 9;
+    return needed <= box.w && !shown.addresses ? host : shortName;
+  };
   return (
     <div
       className={css.machine}
@@ -97,7 +104,7 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
         data-state={state}
         aria-label={t('machine.label', { role: t(`role.${machine.role}`), name, address: machine.address, state: stateWord() })}
       >
-        <b>{face === 'small' || box.w < 110 || name.length > 20 || (layout.isPhone && face !== 'thumb') ? shortName : name}</b>
+        <b>{title()}</b>
         {!isNarrow && machine.on && box.w > 230 && name.length < 12 && (
           <small>{face === 'wide' ? word('controlPlane') : t(`role.${machine.role}`)}</small>
         )}

@@ -29,7 +29,7 @@ export function StoryCard({ told }: { readonly told: ShownStory }) {
               ref={state === 'now' ? reveal : undefined}
             >
               <i aria-hidden="true">{{ done: <Check size={14} strokeWidth={3} />, failed: '!', now: at + 1, later: at + 1 }[state]}</i>
-              <Beat beat={beat} state={state} />
+              <Beat beat={beat} state={state} kind={beat === 'ask' ? String(story.steps[0]?.sentence.params['kind']) : ''} />
             </li>
           );
         })}
@@ -57,12 +57,19 @@ function OtherEvents({ hops }: { readonly hops: ShownStory['story']['rest'] }) {
   );
 }
 
+interface BeatProps {
+  readonly beat: string;
+  readonly state: string;
+  /** The kind of object that the beat introduces. A text `about.<beat>_<kind>` replaces the general one. */
+  readonly kind: string;
+}
+
 /** The current beat explains its terms to newcomers, e.g. pod or etcd. An earlier one does so on a press. */
-const Beat = memo(function Beat({ beat, state }: { readonly beat: string; readonly state: string }) {
+const Beat = memo(function Beat({ beat, state, kind }: BeatProps) {
   const say = useSay();
   const title = say({ key: `beat.${beat}`, params: {} });
   const key = `about.${beat}`;
-  const about = state === 'later' ? key : say({ key, params: {} });
+  const about = state === 'later' ? key : say({ key, params: { context: kind } });
   if (about === key) return title;
   return (
     <details open={state === 'now'}>

@@ -2,7 +2,9 @@
 import { useTranslation } from 'react-i18next';
 import { selects } from '../../../scene/impact.ts';
 import { jobOf, policyAgent } from '../../../scene/well-known.ts';
+import { isNodeRole } from '../../canvas/layout.ts';
 import { chipProcess, processLook, sideOf } from '../../canvas/looks.ts';
+import { useRun } from '../../store/run-store.ts';
 import { useScene } from '../../store/scene-store.ts';
 import { parseThing } from '../../store/view-store.ts';
 import { NetworkSummary } from './NetworkSummary.tsx';
@@ -13,6 +15,7 @@ type Lookup = (key: string, options?: Record<string, unknown>) => string;
 export function About({ thing }: { readonly thing: string }) {
   const { t } = useTranslation('about');
   const { table, machine, rest } = parseThing(thing);
+  const preset = useRun(({ run }) => run?.preset);
   const text = useScene((scene) => {
     const say = t as unknown as Lookup;
     const record = scene.machines.get(machine);
@@ -34,7 +37,10 @@ export function About({ thing }: { readonly thing: string }) {
       const node = scene.nodes.get(record.name);
       const state = record.on && node !== undefined ? say(`node.${node.ready}`) : say(`power.${record.on ? 'on' : 'off'}`);
       const cut = sideOf(scene.faults.values(), record.name) === 'small' ? say('cutOff') : '';
-      return [record.name, say(`machine.${jobOf(record)}`), cut, state].join('\n');
+      const job = jobOf(record);
+      // The title is the name that the picture shows.
+      const name = isNodeRole(record.role) || job === 'registry' ? record.name : say(`role.${job}`, { ns: 'ui' });
+      return [name, say(`machine.${job}`, { context: preset }), cut, state].join('\n');
     }
     const object = scene.objects.get(thing);
     if (object === undefined) return rest;

@@ -1,5 +1,6 @@
 // Shows a load balancer's health checks: what it asks, and who gets traffic.
 import { useTranslation } from 'react-i18next';
+import { shortAddress } from '../../../scene/story/names.ts';
 import panels from '../panels.module.css';
 import { useAnswer } from './ask.ts';
 import css from './inspector.module.css';
@@ -17,7 +18,7 @@ export function HealthChecks({ machine, process }: { readonly machine: string; r
   if (backends.length === 0) return <p className={panels.soft}>{t('none')}</p>;
   return [...new Set(backends.map(({ front }) => front))].map((front) => (
     <table key={front ?? ''} className={css.gaps} data-health>
-      <caption className={panels.soft}>{front === undefined ? t('about') : t('aboutAddress', { front })}</caption>
+      <caption className={panels.soft}>{front === undefined ? t('about') : t('aboutAddress', { front: shortAddress(front) })}</caption>
       <tbody>
         {backends
           .filter((each) => each.front === front)

@@ -113,7 +113,9 @@ function Results({ traffic }: { readonly traffic: TrafficRecord }) {
   const ok = lately.reduce((sum, second) => sum + second.ok, 0);
   const failed = lately.reduce((sum, second) => sum + second.failed, 0);
   const percent = ok + failed === 0 ? undefined : Math.floor((ok / (ok + failed)) * 100);
-  const latency = seconds.at(-1)?.meanMs;
+  // Only requests that succeed have a latency.
+  const answered = lately.findLast((second) => second.ok > 0);
+  const latency = answered === undefined ? '–' : `${Math.round(answered.meanMs * 10) / 10} ms`;
   const slowest = Math.max(1, ...seconds.map((second) => second.meanMs));
   return (
     <section className={css.results}>
@@ -136,13 +138,13 @@ function Results({ traffic }: { readonly traffic: TrafficRecord }) {
       </div>
       <div className={css.chart}>
         <span>
-          {t('traffic.latency')} <strong>{latency === undefined ? '–' : `${Math.round(latency * 10) / 10} ms`}</strong>
+          {t('traffic.latency')} <strong data-traffic-latency>{latency}</strong>
         </span>
         <Spark
-          values={seconds.map((second) => second.meanMs)}
+          values={seconds.map((second) => (second.ok === 0 ? undefined : second.meanMs))}
           most={slowest}
           kind="latency"
-          label={`${t('traffic.latency')} ${Math.round((latency ?? 0) * 10) / 10} ms`}
+          label={`${t('traffic.latency')} ${latency}`}
         />
       </div>
     </section>
@@ -155,19 +157,20 @@ function Spark({
   kind,
   label,
 }: {
-  readonly values: readonly number[];
+  /** The line has a gap where a value is undefined. */
+  readonly values: readonly (number | undefined)[];
   readonly most: number;
   readonly kind: 'ok' | 'latency';
   readonly label: string;
 }) {
   const step = width / 119;
   const from = width - (values.length - 1) * step;
-  const points = values
-    .map((value, at) => `${(from + at * step).toFixed(1)},${(height - 2 - (value / most) * (height - 4)).toFixed(1)}`)
-    .join(' ');
+  const point = (value: number, at: number) =>
+    `${(from + at * step).toFixed(1)},${(height - 2 - (value / most) * (height - 4)).toFixed(1)}`;
+  const path = values.map((value, at) => (value === undefined ? '' : `${values[at - 1] === undefined ? 'M' : 'L'}${point(value, at)}`));
   return (
     <svg className={css.spark} data-kind={kind} viewBox={`0 0 ${width} ${height}`} role="img" aria-label={label} preserveAspectRatio="none">
-      <polyline points={points} />
+      <path d={path.join('')} />
     </svg>
   );
 }
