@@ -72,3 +72,12 @@ test("kube-proxy's card starts a cluster with another mode, and the old cluster 
   await terrarium.press('page:top.previous');
   await expect(page.locator('[data-object="Deployment/web"]')).toBeVisible();
 });
+
+test("a phone counts a cloud's system pods, and names the machines that it leaves out", async ({ terrarium }) => {
+  const { page } = terrarium;
+  await page.setViewportSize({ width: 390, height: 844 });
+  await terrarium.open('?preset=gke');
+  await expect(page.getByText(/^\+\d+ system pods$/)).toBeVisible();
+  await expect(terrarium.pods('ready', 'kube-system/')).toHaveCount(0);
+  await expect(page.getByRole('button', { name: '+2 masters' })).toBeVisible();
+});

@@ -34,6 +34,7 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
     }),
   );
   const hasPods = useScene((scene) => (scene.podsByNode.get(name)?.length ?? 0) > 0);
+  const folded = useScene((scene) => scene.foldedByNode.get(name)?.length ?? 0);
   const side = useScene((scene) => sideOf(scene.faults.values(), name));
   const isCutOff = side === 'small';
   const isChosen = useView((view) => view.chosenMachines.includes(name) || view.selected === `machine:${name}`);
@@ -146,6 +147,7 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
           {(machine.role === 'etcd' ? agents.slice(0, 2) : agents.filter((agent) => !isCloud || agent !== 'calico-node')).map((agent) => (
             <AgentDot key={agent} machine={name} agent={agent} on={machine.on} />
           ))}
+          {folded > 0 && <small className={css.folded}>{word('systemPods', { count: folded })}</small>}
         </div>
       )}
       {isClosed && (
@@ -178,7 +180,8 @@ function PodCount({ name, width }: { readonly name: string; readonly width: numb
   const { t } = useTranslation('picture');
   const count = useScene((scene) => scene.podsByNode.get(name)?.length ?? 0);
   const system = useScene((scene) => (width > 220 ? (scene.podsByNode.get(name)?.filter(isSystem).length ?? 0) : 0));
-  return count > 6 && <small>{system > 2 ? t('ownAndSystem', { own: count - system, system }) : t('pods', { count })}</small>;
+  const isFolded = useScene((scene) => scene.foldedByNode.has(name));
+  return count > 6 && !isFolded && <small>{system > 2 ? t('ownAndSystem', { own: count - system, system }) : t('pods', { count })}</small>;
 }
 
 function Requested({ name }: { readonly name: string }) {

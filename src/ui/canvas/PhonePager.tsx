@@ -5,6 +5,8 @@ import type { MachineBox } from './layout.ts';
 import { useGraphLayout } from './layout-context.ts';
 import css from './canvas.module.css';
 
+const nodeRoles = ['master', 'worker', 'etcd'] as const;
+
 export function PhonePager({ turnTo }: { readonly turnTo: (machine: string) => void }) {
   const { t } = useTranslation('picture');
   const { boxes, gap } = useGraphLayout();
@@ -18,10 +20,12 @@ export function PhonePager({ turnTo }: { readonly turnTo: (machine: string) => v
           const at = row.indexOf(box.name);
           const hidden = [...row.slice(at), ...row.slice(0, at)].filter((name) => !boxes.has(name));
           const [next] = hidden;
+          const role = nodeRoles.find((each) => hidden.every((name) => machines.get(name)?.role === each));
           return (
             next !== undefined && (
-              <button key={box.row} type="button" aria-label={t('others')} onClick={() => turnTo(next)}>
-                {box.row === 0 ? '↑' : '↓'} +{hidden.length}
+              <button key={box.row} type="button" onClick={() => turnTo(next)}>
+                +{hidden.length} <br />
+                {t(`others.${role ?? 'mixed'}`, { count: hidden.length })}
               </button>
             )
           );

@@ -2,7 +2,7 @@
 import type { FaultRecord, MachineRecord, NodeRecord, PodRecord, ProcessRecord } from '../../scene/records.ts';
 import { chipProgram } from './layout.ts';
 import { isolates } from '../../scene/story/faults/etcd-group.ts';
-import { scene } from '../store/scene-store.ts';
+import { isSystem, scene } from '../store/scene-store.ts';
 
 /** The process that a tile shows: the running one, else the latest. */
 export function chipProcess(processes: readonly ProcessRecord[] | undefined, program: string): ProcessRecord | undefined {
@@ -58,8 +58,7 @@ export function ownerOf(pod: PodRecord): string {
   if (pod.owner === null) return pod.name;
   return pod.owner.kind === 'ReplicaSet' ? pod.owner.name.replace(/-[a-z0-9]+$/, '') : pod.owner.name;
 }
-/** Pods that the cluster needs for itself: they are drawn quietly. */
-export const isSystem = (pod: PodRecord) => /^(kube-system$|gmp-system$|gke-managed-|calico)/.test(pod.namespace);
+export { isSystem };
 const colours = 6;
 const known = new Map<string, number>();
 // Each cluster starts with the first colour.

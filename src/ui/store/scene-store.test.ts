@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { PodRecord } from '../../scene/records.ts';
+import type { MachineRecord, PodRecord } from '../../scene/records.ts';
 import { createSceneStore } from './scene-store.ts';
 
 function pod(name: string, node: string, more: Partial<PodRecord> = {}): PodRecord {
@@ -50,6 +50,23 @@ describe('scene store', () => {
     room.applyFrame([{ ...none, updated: [pod('a', 'n')] }], 0);
     const { podsByNode } = room.store.getState();
     expect([podsByNode.get('')?.length, podsByNode.get('n')?.length]).toEqual([0, 1]);
+  });
+
+  test("a phone folds a cloud's system pods away while they are ready", () => {
+    const room = createSceneStore(() => true);
+    const agent = pod('agent', 'n', { namespace: 'kube-system' });
+    const names = (table: 'podsByNode' | 'foldedByNode') =>
+      room.store
+        .getState()
+        [table].get('n')
+        ?.map(({ name }) => name);
+    room.restart([{ table: 'machine', name: 'master-1', provider: 'Google' } as MachineRecord, agent, pod('web', 'n')]);
+    room.applyFrame([{ ...none, updated: [{ ...agent, mark: 'failing' }] }], 0);
+    expect([names('podsByNode'), names('foldedByNode')]).toEqual([['web', 'agent'], []]);
+    room.applyFrame([{ ...none, updated: [agent] }], 0);
+    expect([names('podsByNode'), names('foldedByNode')]).toEqual([['web'], ['agent']]);
+    room.restart([agent]);
+    expect(names('podsByNode')).toEqual(['agent']);
   });
 
   test('lists of machines that did not change stay the same', () => {

@@ -17,6 +17,7 @@ import type {
   WireRecord,
 } from '../../scene/records.ts';
 import { podThing, type Thing } from '../../scene/story/story.ts';
+import { phoneWidth } from '../canvas/layout.ts';
 import { createPodSlots, type Ghost } from './pod-slots.ts';
 
 /** `slot`: its place among the pods of its node. */
@@ -34,6 +35,8 @@ export interface SceneState {
   readonly podsByThing: ReadonlyMap<Thing, PodRecord>;
   /** By node name; '' holds those that have none yet. Pods that are drawn as a process chip are left out. */
   readonly podsByNode: ReadonlyMap<string, readonly PlacedPod[]>;
+  /** By node name: the ready system pods that a phone only counts, because a cloud has so many. They are not in `podsByNode`. */
+  readonly foldedByNode: ReadonlyMap<string, readonly PodRecord[]>;
   readonly ghosts: ReadonlyMap<string, readonly Ghost[]>;
   readonly objects: ReadonlyMap<string, ObjectRecord>;
   readonly wires: ReadonlyMap<string, WireRecord>;
@@ -53,6 +56,7 @@ const emptyScene = (epoch: number): SceneState => ({
   nodes: new Map(),
   pods: new Map(),
   podsByNode: new Map(),
+  foldedByNode: new Map(),
   podsByThing: new Map(),
   ghosts: new Map(),
   objects: new Map(),
@@ -68,6 +72,9 @@ export function isChipPod(pod: PodRecord): boolean {
   const app = pod.labels['k8s-app'];
   return app === 'kube-proxy' || app === 'calico-node';
 }
+
+/** Pods that the cluster needs for itself: they are drawn quietly. */
+export const isSystem = (pod: PodRecord) => /^(kube-system$|gmp-system$|gke-managed-|calico)/.test(pod.namespace);
 
 const tableNames = {
   machine: 'machines',
@@ -91,11 +98,13 @@ export function containerProcess(state: SceneState, pod: PodRecord, container: s
   return state.processesByMachine.get(pod.node)?.find((process) => process.pod === pod.id && process.name.split('/')[0] === container);
 }
 
-export function createSceneStore() {
+export function createSceneStore(isPhone = () => false) {
   const store = createStore<SceneState>(() => emptyScene(0));
   const byNode = new Map<string, Map<string, PlacedPod>>();
   const byMachine = new Map<string, Map<string, ProcessRecord>>();
+  const folded = new Map<string, Map<string, PodRecord>>();
   const slots = createPodSlots();
+  let foldsSystemPods = false;
 
   function index<T>(groups: Map<string, Map<string, T>>, group: string, id: string, value: T | undefined): void {
     let members = groups.get(group);
@@ -124,6 +133,7 @@ export function createSceneStore() {
     };
     const unplace = (pod: PodRecord, asGhost: boolean): void => {
       index(byNode, pod.node, pod.id, undefined);
+      index(folded, pod.node, pod.id, undefined);
       slots.leave(pod, asGhost, realMs);
       touchedNodes.add(pod.node);
     };
@@ -134,8 +144,10 @@ export function createSceneStore() {
       }
       if (record.table === 'pod' && !isChipPod(record)) {
         const before = next.pods.get(record.id);
-        if (before !== undefined && before.node !== record.node) unplace(before, false);
-        index(byNode, record.node, record.id, { ...record, slot: slots.enter(record) });
+        const isFolded = foldsSystemPods && record.mark === 'ready' && isSystem(record);
+        if (before !== undefined && (before.node !== record.node || isFolded)) unplace(before, false);
+        index(folded, record.node, record.id, isFolded ? record : undefined);
+        if (!isFolded) index(byNode, record.node, record.id, { ...record, slot: slots.enter(record) });
         touchedNodes.add(record.node);
       }
       if (record.table === 'pod') podsByThing.set(thingOfPod(record), record);
@@ -166,6 +178,7 @@ export function createSceneStore() {
       const groups = new Map(state.podsByNode);
       for (const node of touchedNodes) groups.set(node, [...(byNode.get(node)?.values() ?? [])]);
       next.podsByNode = groups;
+      if (foldsSystemPods) next.foldedByNode = new Map([...folded].map(([node, pods]) => [node, [...pods.values()]]));
       next.ghosts = slots.ghosts();
     }
     return next;
@@ -182,7 +195,9 @@ export function createSceneStore() {
     restart(records: readonly SceneRecord[]): void {
       byNode.clear();
       byMachine.clear();
+      folded.clear();
       slots.clear();
+      foldsSystemPods = isPhone() && records.some((record) => record.table === 'machine' && record.provider !== undefined);
       const epoch = store.getState().epoch + 1;
       store.setState(write(emptyScene(epoch), [{ added: records, updated: [], removed: [] }], 0), true);
     },
@@ -198,7 +213,7 @@ export function createSceneStore() {
   };
 }
 
-export const scene = createSceneStore();
+export const scene = createSceneStore(() => globalThis.innerWidth < phoneWidth);
 
 export function useScene<T>(select: (state: SceneState) => T): T {
   return useStore(scene.store, select);

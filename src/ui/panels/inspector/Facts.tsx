@@ -61,6 +61,7 @@ function rowsOf(record: SceneRecord, state: SceneState): readonly Row[] {
 function machineRows({ name, address, on, images }: MachineRecord, state: SceneState): readonly Row[] {
   const node = state.nodes.get(name);
   const processes = state.processesByMachine.get(name) ?? [];
+  const pods = [...(state.podsByNode.get(name) ?? []), ...(state.foldedByNode.get(name) ?? [])];
   const usage = (field: 'cpuMilli' | 'memoryBytes', format: (value: number) => string) =>
     node &&
     t('bars.use', { used: format(node.used[field]), requested: format(node.requested[field]), capacity: format(node.capacity[field]) });
@@ -72,7 +73,7 @@ function machineRows({ name, address, on, images }: MachineRecord, state: SceneS
     [t('inspector.conditions'), ...(node?.conditions ?? []).map(({ type, status, reason }) => `${type}=${status} ${reason}`)],
     [t('machine.cached'), ...images.map((image) => `${image.name} (${bytes(image.sizeBytes)})`)],
     [t('inspector.processes'), ...processes.map((process) => link(process.id, `${process.name} (${statusOf(process, on)})`))],
-    [t('inspector.pods'), ...(state.podsByNode.get(name) ?? []).map((pod) => link(pod.id, `${pod.name} (${pod.status})`))],
+    [t('inspector.pods'), ...pods.map((pod) => link(pod.id, `${pod.name} (${pod.status})`))],
   ];
 }
 
