@@ -57,6 +57,9 @@ test("kube-proxy's card starts a cluster with another mode, and the old cluster 
   await expect(page.getByRole('button', { name: terrarium.t('software.runtime') })).toBeVisible();
   await page.locator('[data-machine="w1-k8s"]').getByText('kube-proxy').click();
   await expect(page.locator('[data-inspector]')).toContainText('Its mode is iptables.');
+  await terrarium.type('kubectl describe node m-k8s | grep -i taint');
+  await expect(terrarium.terminal).toContainText('NoSchedule');
+  expect(await page.locator('[data-watch-story]').count(), 'a line that only reads has no story').toBe(0);
   await terrarium.type('kubectl create deployment web --image=nginx');
   await expect(page.locator('[data-object="Deployment/web"]')).toBeVisible();
   await expect(page.locator('[data-watch-story]')).toBeVisible();

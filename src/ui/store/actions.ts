@@ -13,7 +13,7 @@ import type { MenuEntry } from '../../actions/action-kind.ts';
 
 /** Lines that change something, and so have a story worth following. */
 const changingLine =
-  /^\s*kubectl\b.*\b(apply|create|run|replace|delete|scale|set|rollout|patch|edit|drain|cordon|uncordon|label|annotate|taint|expose|autoscale)\b/;
+  /^\s*(kubectl\b.*[|;&]\s*)?kubectl\b[^|;&]*\b(apply|create|run|replace|delete|scale|set|rollout|patch|edit|drain|cordon|uncordon|label|annotate|taint|expose|autoscale)\b/;
 
 /**
  * Sends the command and shows its line in the terminal. With `isTold` (a button press) its story starts at once and the cluster pauses
