@@ -34,6 +34,7 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
     }),
   );
   const hasPods = useScene((scene) => (scene.podsByNode.get(name)?.length ?? 0) > 0);
+  const folded = useScene((scene) => scene.foldedByNode.get(name)?.length ?? 0);
   const side = useScene((scene) => sideOf(scene.faults.values(), name));
   const isCutOff = side === 'small';
   const isChosen = useView((view) => view.chosenMachines.includes(name) || view.selected === `machine:${name}`);
@@ -78,6 +79,13 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
   // Omit the state label if space is short or the state is normal.
   const isNarrow = face === 'small' || face === 'column' || face === 'rows';
   const isQuiet = box.w < 100 || (isNarrow && health === 'ready' && !isCutOff);
+  const title = (): string => {
+    if (name.length <= 20) return face === 'small' || box.w < 110 || (layout.isPhone && face !== 'thumb') ? shortName : name;
+    // A cloud's node shows its host name, without the domain, where that fits beside its state.
+    const [host = name] = name.split('.');
+    const needed = face === 'small' ? host.length * 7 + 80 : host.length * 9.5 + 60 + stateWord().length * 9;
+    return needed <= box.w && !shown.addresses ? host : shortName;
+  };
   return (
     <div
       className={css.machine}
@@ -99,7 +107,7 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
         data-state={state}
         aria-label={t('machine.label', { role: t(`role.${machine.role}`), name, address: machine.address, state: stateWord() })}
       >
-        <b>{face === 'small' || box.w < 110 || name.length > 20 || (layout.isPhone && face !== 'thumb') ? shortName : name}</b>
+        <b>{title()}</b>
         {!isNarrow && machine.on && box.w > 230 && name.length < 12 && (
           <small>{face === 'wide' ? word('controlPlane') : t(`role.${machine.role}`)}</small>
         )}
@@ -141,6 +149,7 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
           {(machine.role === 'etcd' ? agents.slice(0, 2) : agents.filter((agent) => !isCloud || agent !== 'calico-node')).map((agent) => (
             <AgentDot key={agent} machine={name} agent={agent} on={machine.on} />
           ))}
+          {folded > 0 && <small className={css.folded}>{word('systemPods', { count: folded })}</small>}
         </div>
       )}
       {isClosed && (
@@ -173,7 +182,8 @@ function PodCount({ name, width }: { readonly name: string; readonly width: numb
   const { t } = useTranslation('picture');
   const count = useScene((scene) => scene.podsByNode.get(name)?.length ?? 0);
   const system = useScene((scene) => (width > 220 ? (scene.podsByNode.get(name)?.filter(isSystem).length ?? 0) : 0));
-  return count > 6 && <small>{system > 2 ? t('ownAndSystem', { own: count - system, system }) : t('pods', { count })}</small>;
+  const isFolded = useScene((scene) => scene.foldedByNode.has(name));
+  return count > 6 && !isFolded && <small>{system > 2 ? t('ownAndSystem', { own: count - system, system }) : t('pods', { count })}</small>;
 }
 
 function Requested({ name }: { readonly name: string }) {

@@ -1,9 +1,13 @@
 // One or two sentences about the chosen thing: what it is for, and how it is now.
 import { useTranslation } from 'react-i18next';
+import { selects } from '../../../scene/impact.ts';
 import { jobOf, policyAgent } from '../../../scene/well-known.ts';
+import { isNodeRole } from '../../canvas/layout.ts';
 import { chipProcess, processLook, sideOf } from '../../canvas/looks.ts';
+import { useRun } from '../../store/run-store.ts';
 import { useScene } from '../../store/scene-store.ts';
 import { parseThing } from '../../store/view-store.ts';
+import { NetworkSummary } from './NetworkSummary.tsx';
 import css from '../panels.module.css';
 
 type Lookup = (key: string, options?: Record<string, unknown>) => string;
@@ -11,6 +15,7 @@ type Lookup = (key: string, options?: Record<string, unknown>) => string;
 export function About({ thing }: { readonly thing: string }) {
   const { t } = useTranslation('about');
   const { table, machine, rest } = parseThing(thing);
+  const preset = useRun(({ run }) => run?.preset);
   const text = useScene((scene) => {
     const say = t as unknown as Lookup;
     const record = scene.machines.get(machine);
@@ -32,17 +37,26 @@ export function About({ thing }: { readonly thing: string }) {
       const node = scene.nodes.get(record.name);
       const state = record.on && node !== undefined ? say(`node.${node.ready}`) : say(`power.${record.on ? 'on' : 'off'}`);
       const cut = sideOf(scene.faults.values(), record.name) === 'small' ? say('cutOff') : '';
-      return [record.name, say(`machine.${jobOf(record)}`), cut, state].join('\n');
+      const job = jobOf(record);
+      // The title is the name that the picture shows.
+      const name = isNodeRole(record.role) || job === 'registry' ? record.name : say(`role.${job}`, { ns: 'ui' });
+      return [name, say(`machine.${job}`, { context: preset }), cut, state].join('\n');
     }
     const object = scene.objects.get(thing);
     if (object === undefined) return rest;
-    const keys: Record<string, string> = { Service: 'service', NetworkPolicy: scene.objects.has(policyAgent) ? 'policy' : 'idlePolicy' };
+    const hasLine = object.kind === 'Service' && [...scene.pods.values()].some((pod) => pod.mark === 'ready' && selects(object, pod));
+    const keys: Record<string, string> = {
+      Service: hasLine ? 'service.line' : 'service.is',
+      NetworkPolicy: scene.objects.has(policyAgent) ? 'policy' : 'idlePolicy',
+    };
     return [`${object.kind} ${object.name}`, say(keys[object.kind] ?? 'object')].join('\n');
   });
+  const chosen = useScene((scene) => scene.objects.get(thing));
   const [title = '', ...sentences] = text.split('\n');
   return (
     <>
       <h2 className={css.chosen}>{title}</h2>
+      {(chosen?.kind === 'Service' || chosen?.kind === 'NetworkPolicy') && <NetworkSummary object={chosen} />}
       <p className={css.about}>{sentences.filter((sentence) => sentence !== '').join(' ')}</p>
     </>
   );
