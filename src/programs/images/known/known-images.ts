@@ -51,9 +51,7 @@ const kubernetesTopImages = new Set(
   fluentd-elasticsearch fluentd-gcp heapster-amd64 k8s-dns-node-cache kube-registry-proxy kubernetes-dashboard-amd64
   metrics-server-amd64 node-problem-detector volume-nfs conformance cuda-vector-add event-exporter goproxy guestbook hyperkube
   ip-masq-agent-amd64 k8s-dns-kube-dns-amd64 kube-addon-manager nvidia-gpu-device-plugin prometheus-to-sd spark
-  test-webserver ubuntu-slim`.split(
-    /\s+/,
-  ),
+  test-webserver ubuntu-slim`.split(/\s+/),
 );
 
 /** Images of Kubernetes' own tests that have no program in `catalog.ts`. */
