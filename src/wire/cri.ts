@@ -92,6 +92,8 @@ export interface ExpectedProgram {
   readonly ports: readonly { readonly port: number; readonly isSecure?: true }[];
   /** Ports that it does not declare, but that its Services lead to. */
   readonly servicePorts?: readonly number[];
+  /** The commands of its probes and hooks. */
+  readonly commands?: readonly (readonly string[])[];
   /** No other container shares its network namespace, so it may listen on the usual ports. */
   readonly isAlone: boolean;
   /** It must not run as root. */

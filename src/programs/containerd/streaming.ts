@@ -1,13 +1,14 @@
 // The streams of the runtime: exec, attach, port-forward, container events.
 import type { Task } from '../../kernel/task.ts';
-import type { ContainerEvent } from '../../wire/cri.ts';
+import type { ContainerConfig, ContainerEvent } from '../../wire/cri.ts';
 import type { HttpResponse } from '../../wire/http.ts';
 import type { HttpStream } from '../../wire/http-client.ts';
 import type { StreamReply } from '../../wire/http-server.ts';
 import { standIn } from '../images/image-content.ts';
 import { type ImageFacts, imageVariable } from '../images/image-facts.ts';
 import { findProgram, notFound } from './command.ts';
-import { addInterpreter } from './script-command.ts';
+import { findTypedPrograms } from './image-contents.ts';
+import { addInterpreter, type ContainerFiles } from './script-command.ts';
 import type { ContainerdEvent } from './events.ts';
 import { RpcFailure } from './rpc-failure.ts';
 import type { Runtime } from './runtime.ts';
@@ -28,12 +29,13 @@ function spawnInside(
 ) {
   const { record, pod, options } = runtime.containers.processSpecOf(containerId);
   const { imageFiles, workingDir, config } = record;
-  const words = addInterpreter({ disk: runtime.host.disk, mounts: config.mounts, imageFiles, workingDir, root: options.root }, cmd);
+  const files = { disk: runtime.host.disk, mounts: config.mounts, imageFiles, workingDir, root: options.root };
+  const words = addInterpreter(files, cmd);
   const [first = '', ...args] = 'problem' in words ? [] : words;
   const name = first.slice(first.lastIndexOf('/') + 1);
-  const facts = record.imageFacts ?? {};
-  const found = findProgram(facts, first, (each) => runtime.host.os.hasProgram(each));
-  const isNamed = isDeclared || [...record.config.command, ...record.config.args].some((word) => word === first);
+  const facts = record.imageFacts === undefined ? undefined : factsForExec(files, record.imageFacts, config, isDeclared);
+  const found = findProgram(record.imageFacts ?? {}, first, (each) => runtime.host.os.hasProgram(each));
+  const isNamed = isDeclared || facts?.programs?.[name] === standIn || [...config.command, ...config.args].includes(first);
   const program = found === standIn && !isNamed ? undefined : found;
   if (program === undefined || 'problem' in words) {
     throw new RpcFailure(
@@ -45,7 +47,7 @@ function spawnInside(
   runtime.host.trace.emit<ContainerdEvent>({ type: 'containerd.exec', id: containerId, command: cmd });
   const input = withInput ? runtime.host.tasks.mailbox<string>() : undefined;
   const env = { ...options.env };
-  if (record.imageFacts !== undefined) env[imageVariable] = JSON.stringify(factsForExec(record.imageFacts, isDeclared));
+  if (facts !== undefined) env[imageVariable] = JSON.stringify(facts);
   if (tty) Object.assign(env, terminalEnv);
   const handle = runtime.host.os.spawn({
     program,
@@ -62,8 +64,9 @@ function spawnInside(
 }
 
 /** Exec'd programs run to completion. In an unknown image, a user's shell finds only programs that certainly exist. */
-function factsForExec(facts: ImageFacts, isDeclared: boolean): ImageFacts {
-  return { ...facts, servers: [], ...(isDeclared ? {} : { isStandIn: false, isTyped: true }) };
+function factsForExec(files: ContainerFiles, facts: ImageFacts, config: ContainerConfig, isDeclared: boolean): ImageFacts {
+  if (isDeclared) return { ...facts, servers: [] };
+  return { ...facts, servers: [], isStandIn: false, isTyped: true, programs: findTypedPrograms(files, facts, config) };
 }
 
 export function* execSync(

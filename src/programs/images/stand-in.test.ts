@@ -1,6 +1,6 @@
 // How a stand-in reads a pod spec: listening ports, addresses to contact, and long-running programs.
 import { describe, expect, it } from 'vitest';
-import { findCopiedFiles, findServers } from '../containerd/image-contents.ts';
+import { findCopiedFiles, findNamedPrograms, findServers } from '../containerd/image-contents.ts';
 import { digitsOfPi, evaluateOneLiner } from './apps/interpreters.ts';
 import { findPortsInFlags } from './listening-ports.ts';
 import { findAddress } from './stand-in.ts';
@@ -25,6 +25,18 @@ describe('a stand-in', () => {
       findServers(words, (path) => (path === '/scripts/run.sh' ? '#!/bin/sh\n# a comment\nprepare\nDEBUG=1 daemon -v\n' : undefined)),
     ).toEqual(expected),
   );
+
+  it.each([
+    [['/opt/bin/check', 'now'], ['check']],
+    [
+      ['sh', '-c', 'if ! timeout 5 check now; then repair; fi'],
+      ['check', 'repair'],
+    ],
+    [
+      ['bash', '-c', 'state=$(nodetool status | grep UN)'],
+      ['nodetool', 'grep'],
+    ],
+  ])('%j names the programs %j', (words, expected) => expect(findNamedPrograms(words, () => undefined)).toEqual(expected));
 
   it.each([
     [['cp', '-f', '/flannel', '/opt/cni/bin/flannel'], ['/flannel']],

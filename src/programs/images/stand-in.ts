@@ -148,6 +148,7 @@ function* work(host: Host, args: readonly string[], facts: ImageFacts, what: str
       return 1;
     }
   }
+  if (facts.isTyped === true) host.output.error(`stand-in: Terrarium does not have the real ${what}, so it did nothing\n`);
   if (!isMain) return 0;
   host.output.write(`${introduce(facts, what)}: it works a little\n`);
   yield* host.clock.sleep(1000 + host.random.below(2000));

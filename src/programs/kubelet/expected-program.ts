@@ -1,5 +1,6 @@
 // Infers from a pod spec on which ports a container listens and whether it runs to completion. The runtime needs this for unknown images.
 import type { Container, Pod, Probe, Service } from '../../api/generated/core-v1.ts';
+import { definedFields } from '../../api/meta/defined-fields.ts';
 import type { ExpectedProgram } from '../../wire/cri.ts';
 import { wantsNonRoot } from './container-config.ts';
 import { resolvePort } from './handlers.ts';
@@ -18,10 +19,17 @@ export function computeExpectedProgram(pod: Pod, container: Container, services:
   }
   const isAlone = pod.spec.containers.length === 1 && pod.spec.hostNetwork !== true;
   const servicePorts = isAlone ? findServicePorts(pod, container, services) : [];
+  const { startupProbe, readinessProbe, livenessProbe, lifecycle } = container;
+  const commands = [startupProbe, readinessProbe, livenessProbe, lifecycle?.postStart, lifecycle?.preStop]
+    .map((handler) => handler?.exec?.command)
+    .filter((command) => command !== undefined);
   return {
     ends: isInit || (isOfJob && container.readinessProbe === undefined),
     ports: [...ports].map(([port, isSecure]) => (isSecure ? { port, isSecure } : { port })),
-    ...(servicePorts.length === 0 ? {} : { servicePorts }),
+    ...definedFields({
+      servicePorts: servicePorts.length === 0 ? undefined : servicePorts,
+      commands: commands.length === 0 ? undefined : commands,
+    }),
     isAlone,
     isNonRoot: wantsNonRoot(pod, container),
   };
