@@ -1,5 +1,4 @@
 // The images that a new cluster starts with: those on its nodes and those in its registry.
-import { definedFields } from '../api/meta/defined-fields.ts';
 import {
   calicoVersion,
   catalog,
@@ -10,7 +9,8 @@ import {
   testImagePrefix,
 } from '../programs/images/catalog.ts';
 import { packageAddress, packageFiles } from '../programs/images/package-repository.ts';
-import { inventDigest, registryConfigPath, registryFolder, type RegistryConfig, type RegistryImage } from '../programs/registry/main.ts';
+import { registryConfigPath, registryFolder, type RegistryConfig, type RegistryImage } from '../programs/registry/main.ts';
+import { contentOfCatalogImage } from '../programs/registry/public-images.ts';
 import type { MachinePlan, Topology } from './topology.ts';
 
 /** Images that are already on the machine, so that the cluster starts without pulling. */
@@ -50,19 +50,7 @@ let images: ReadonlyMap<string, RegistryImage> | undefined;
 function registryImages(): ReadonlyMap<string, RegistryImage> {
   if (images !== undefined) return images;
   const all = new Map<string, RegistryImage>();
-  for (const entry of catalog)
-    for (const tag of entry.tags) {
-      const env = entry.env?.(tag);
-      const reference = `${entry.repository}:${tag}`;
-      all.set(reference, {
-        program: entry.program,
-        args: entry.args ?? [],
-        ...(entry.commandOnly === true ? { commandOnly: true } : {}),
-        ...definedFields({ env, user: entry.user, files: entry.files }),
-        sizeBytes: entry.sizeBytes,
-        digest: inventDigest(reference),
-      });
-    }
+  for (const entry of catalog) for (const tag of entry.tags) all.set(`${entry.repository}:${tag}`, contentOfCatalogImage(entry, tag));
   images = all;
   return all;
 }

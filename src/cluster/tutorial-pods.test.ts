@@ -56,6 +56,27 @@ it('etcd passes the gRPC probe of the documentation', () => {
   expect(statusOf(pod)).toBe('1/1 Running');
 });
 
+it('exec finds the programs that the probes and hooks of an unknown image name, and no others', () => {
+  const pod = start({
+    image: 'cassandra:4.1',
+    readinessProbe: { exec: { command: ['/opt/bin/ready'] } },
+    lifecycle: { preStop: { exec: { command: ['/bin/sh', '-c', 'nodetool drain'] } } },
+  });
+  for (const command of ['nodetool status', 'sh -c "nodetool status"', '/opt/bin/ready'])
+    expect(ask(`kubectl exec ${pod} -- ${command} 2>&1; echo $?`)).toMatch(/^stand-in: .*\n0\n$/);
+  for (const command of ['drain', 'sh -c drain']) expect(ask(`kubectl exec ${pod} -- ${command}`)).toContain('not found');
+});
+
+it.each([
+  ['registry.k8s.io/coredns/coredns:v1.11.1', 'Successfully pulled'],
+  ['registry.k8s.io/kube-proxy:v1.28.4', 'Successfully pulled'],
+  ['registry.k8s.io/coredns/coredns:1.11.1', 'not found'],
+  ['registry.k8s.io/kube-proxy:v1.99.0', 'not found'],
+  ['gcr.io/my-project/app', 'authoriz'],
+])('the pull of %s says %s', (image, text) =>
+  expect(sh(`kubectl events --for pod/${start({ image, command: ['true'] })}`)).toContain(text),
+);
+
 it("another vendor's build of a known server listens on its usual port", () =>
   expect(sh(`kubectl logs ${start({ image: 'cimg/postgres:16.4' })}`)).toContain('listens on 5432\n'));
 

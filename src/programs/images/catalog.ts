@@ -11,6 +11,8 @@ export interface CatalogImage {
   /** `docker.io/library/nginx` */
   readonly repository: string;
   readonly tags: readonly string[];
+  /** Further released tags. The registry serves them without a record on its disk, and they run the same program. */
+  readonly otherTags?: RegExp;
   readonly program: string;
   readonly args?: readonly string[];
   /** No entry point, only a command (CMD): a pod's args replace the program instead of following it. */
@@ -65,6 +67,7 @@ export const pauseImage = 'registry.k8s.io/pause:3.10.1';
 export const etcdImage = 'registry.k8s.io/etcd:3.6.8-0';
 export const corednsImage = 'registry.k8s.io/coredns/coredns:v1.14.1';
 export const calicoVersion = 'v3.31.3';
+const calicoTags = /^v3\.([12]?\d|3[01])\.\d$/;
 
 /**
  * Prefix of the images that Kubernetes' own tests run (test/utils/image/manifest.go). Which of their tags a suite asks for depends on its
@@ -107,33 +110,28 @@ function testImages(): readonly CatalogImage[] {
 }
 
 export const catalog: readonly CatalogImage[] = [
-  image('registry.k8s.io/pause', 'pause', 0.32, [
-    '3.0',
-    '3.1',
-    '3.2',
-    '3.3',
-    '3.4.1',
-    '3.5',
-    '3.6',
-    '3.7',
-    '3.8',
-    '3.9',
-    '3.10',
-    '3.10.1',
-    '3.10.2',
-    '3.11',
-  ]),
-  image('registry.k8s.io/etcd', 'etcd', 60, etcdTags, { env: (tag) => ({ TERRARIUM_VERSION: tag.replace(/-\d+$/, '') }) }),
+  image(
+    'registry.k8s.io/pause',
+    'pause',
+    0.32,
+    ['3.0', '3.1', '3.2', '3.3', '3.4.1', '3.5', '3.6', '3.7', '3.8', '3.9', '3.10', '3.10.1', '3.10.2', '3.11'],
+    { otherTags: /^(latest|0\.8\.0|[12]\.0)$/ },
+  ),
+  image('registry.k8s.io/etcd', 'etcd', 60, etcdTags, {
+    otherTags: /^v?3\.[0-6]\.[1-3]?\d(-\d)?$/,
+    env: (tag) => ({ TERRARIUM_VERSION: tag.replace(/^v|-\d+$/g, '') }),
+  }),
   ...['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy'].map((name, index) =>
     image(`registry.k8s.io/${name}`, name, [30, 25, 21, 32][index] as number, ['v1.35.0', kubernetesVersion], {
+      otherTags: /^v1\.(([12]?\d|3[0-5])\.[12]?\d|36\.[01])$/,
       env: (tag) => ({ TERRARIUM_VERSION: tag }),
     }),
   ),
-  image('registry.k8s.io/coredns/coredns', 'coredns', 23, ['v1.13.1', 'v1.14.1']),
+  image('registry.k8s.io/coredns/coredns', 'coredns', 23, ['v1.13.1', 'v1.14.1'], { otherTags: /^v1\.([6-9]|1[0-4])\.\d$/ }),
   image('registry.k8s.io/hpa-example', 'hpa-example', 150, ['latest']),
   ...testImages(),
-  image('quay.io/calico/node', 'calico-node', 150, [calicoVersion]),
-  image('quay.io/calico/cni', 'calico-install-cni', 70, [calicoVersion]),
+  image('quay.io/calico/node', 'calico-node', 150, [calicoVersion], { otherTags: calicoTags }),
+  image('quay.io/calico/cni', 'calico-install-cni', 70, [calicoVersion], { otherTags: calicoTags }),
 ];
 
 /** The reachable registries, and the machine that serves each. */

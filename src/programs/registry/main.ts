@@ -9,7 +9,7 @@ import { packageFolder, packageHost } from '../images/package-repository.ts';
 import type { ImageContent } from '../images/image-content.ts';
 import { findOwner, isWrongPassword, rememberLogin, userOf } from './accounts.ts';
 import type { RegistryEvent } from './events.ts';
-import { findPublicImage, inventDigest, isKnownRepository, needsPassword } from './public-images.ts';
+import { findOtherRelease, findPublicImage, inventDigest, isKnownRepository, needsPassword } from './public-images.ts';
 
 export { inventDigest };
 
@@ -116,7 +116,7 @@ function find(host: Host, config: RegistryConfig, full: string, reference: strin
     if (first !== undefined) return { ...first, digest: reference };
   } else if (first !== undefined) {
     const hasAnyTag = config.anyTag?.some((prefix) => full.startsWith(prefix)) === true;
-    return hasAnyTag ? { ...first, digest: inventDigest(`${full}:${reference}`) } : undefined;
+    return hasAnyTag ? { ...first, digest: inventDigest(`${full}:${reference}`) } : findOtherRelease(full, reference);
   }
   const site = full.slice(0, full.indexOf('/'));
   return config.open.includes(`${registryNameOf(site)}/`) ? findPublicImage(full, reference) : undefined;

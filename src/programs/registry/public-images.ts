@@ -1,11 +1,14 @@
 // Public images beyond this machine's records: the known images, and stand-ins for unknown ones.
+import { definedFields } from '../../api/meta/defined-fields.ts';
+import { catalog, type CatalogImage } from '../images/catalog.ts';
 import { contentOf, type ImageContent, inventContent } from '../images/image-content.ts';
 import { findExistence } from '../images/known/known-images.ts';
 
-/** Cloud registries always need a password. Elsewhere the repository's name marks it as private. */
+/** Cloud registries always need a password. Elsewhere the name marks a repository as private, also a Google project's placeholder. */
 export function needsPassword(site: string, repository: string): boolean {
   return (
     /\.dkr\.ecr\.[\w-]+\.amazonaws\.com$|\.azurecr\.io$|^registry\.redhat\.io$/.test(site) ||
+    (/(^|\.)gcr\.io$|-docker\.pkg\.dev$/.test(site) && /^((my|your|example)[-_]?(gcp-)?)?project([-_]?(id|name))?\//.test(repository)) ||
     /(^|[/_.-])(private|authenticated)([/_.-]|$)/.test(repository)
   );
 }
@@ -17,6 +20,23 @@ export function findPublicImage(full: string, reference: string): ImageContent |
   if (found === 'no such tag' || found === 'no such repository') return undefined;
   const digest = isDigest ? reference : inventDigest(`${full}:${reference}`);
   return found === 'unknown' ? inventContent(digest) : contentOf(found.known, isDigest ? 'latest' : reference, digest);
+}
+
+export function contentOfCatalogImage(entry: CatalogImage, tag: string): ImageContent {
+  return {
+    program: entry.program,
+    args: entry.args ?? [],
+    ...(entry.commandOnly === true ? { commandOnly: true } : {}),
+    ...definedFields({ env: entry.env?.(tag), user: entry.user, files: entry.files }),
+    sizeBytes: entry.sizeBytes,
+    digest: inventDigest(`${entry.repository}:${tag}`),
+  };
+}
+
+/** A release of a cluster's component that has no record on the registry's disk. */
+export function findOtherRelease(full: string, tag: string): ImageContent | undefined {
+  const entry = catalog.find(({ repository }) => repository === full);
+  return entry?.otherTags?.test(tag) === true ? contentOfCatalogImage(entry, tag) : undefined;
 }
 
 export const isKnownRepository = (full: string): boolean => findExistence(full, undefined) !== 'no such repository';

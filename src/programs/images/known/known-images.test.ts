@@ -34,6 +34,9 @@ describe('images', () => {
     'acme/shop',
     'registry.k8s.io/sig-storage/hostpathplugin:v1.17.0',
     'registry.k8s.io/e2e-test-images/volume/nfs:1.6.0',
+    'registry.k8s.io/coredns:1.7.0',
+    'registry.k8s.io/cloud-provider-aws/controller:v1.30.0',
+    'registry.k8s.io/e2e-test-images/echoserver:2.5',
     'cassandra:4.1',
     'php:8.2-apache',
     'registry.k8s.io/goproxy:0.1',
@@ -63,6 +66,11 @@ describe('images', () => {
     ['registry.k8s.io/no-such:1', 'no such repository'],
     ['registry.k8s.io/ingress-nginx/controler:v1.11.2', 'no such repository'],
     ['non-existing-repo/non-existing-image:example', 'no such repository'],
+    ['libary/nginx', 'no such repository'],
+    ['registry.k8s.io/pasue:3.9', 'no such repository'],
+    ['registry.k8s.io/ectd:3.5.9-0', 'no such repository'],
+    ['registry.k8s.io/sig-storge/csi-provisioner:v5.0.1', 'no such repository'],
+    ['registry.k8s.io/e2e-test-images/agnost:2.53', 'no such repository'],
     ['openjdk', 'no such tag'],
   ])('%s: %s', (image, why) => expect(exists(image)).toBe(why));
 
