@@ -77,6 +77,16 @@ it.each([
   expect(sh(`kubectl events --for pod/${start({ image, command: ['true'] })}`)).toContain(text),
 );
 
+it('/proc/meminfo agrees with free', () =>
+  expect(inBox("awk '/^MemTotal:/ { print $2 }' /proc/meminfo; free | awk '/^Mem:/ { print $2 }'")).toMatch(/^(\d{6,})\n\1\n$/));
+
+it('truncate cuts a file, extends it, and frees its space', () => {
+  expect(inBox('echo hello > /tmp/t; truncate -s 2 /tmp/t; cat /tmp/t; truncate -s 1K /tmp/t; wc -c < /tmp/t')).toBe('he1024\n');
+  expect(inBox('fallocate -l 1G /tmp/u; truncate -s 8M /tmp/u; du /tmp/u; truncate -s 0 /tmp/u; du /tmp/u')).toBe(
+    '8192\t/tmp/u\n0\t/tmp/u\n',
+  );
+});
+
 it("another vendor's build of a known server listens on its usual port", () =>
   expect(sh(`kubectl logs ${start({ image: 'cimg/postgres:16.4' })}`)).toContain('listens on 5432\n'));
 

@@ -1,9 +1,17 @@
-// A process's disk with /proc/PID/cmdline, environ and root, for reading. They are computed on demand, and `ls /proc` omits them.
+// A process's disk with /proc/meminfo and /proc/PID/cmdline, environ and root. They are computed on demand, and `ls /proc` omits them.
 import type { Host } from '../host.ts';
 import { DiskView } from './disk-view.ts';
 import type { SimProcess } from './process.ts';
 
 const terminated = (words: readonly string[]): string => words.map((word) => `${word}\0`).join('');
+
+/** The machine's memory, also in a container with a limit. Nothing is cached or swapped here. */
+function memoryText({ memoryBytes, usedBytes }: { readonly memoryBytes: number; readonly usedBytes: number }): string {
+  const free = Math.max(0, memoryBytes - usedBytes);
+  return Object.entries({ MemTotal: memoryBytes, MemFree: free, MemAvailable: free, Buffers: 0, Cached: 0, SwapTotal: 0, SwapFree: 0 })
+    .map(([name, bytes]) => `${`${name}:`.padEnd(16)}${String(Math.floor(bytes / 1024)).padStart(8)} kB\n`)
+    .join('');
+}
 
 export class ProcessDisk extends DiskView {
   private readonly process: SimProcess;
@@ -30,6 +38,7 @@ export class ProcessDisk extends DiskView {
   }
 
   override read(path: string): unknown {
+    if (path === '/proc/meminfo') return memoryText(this.process.host.proc.hardware());
     const entry = this.entryAt(path);
     if (entry === undefined) return super.read(path) ?? (path === '/etc/hostname' ? `${this.process.host.hostname}\n` : undefined);
     const { disk, argv0, env } = entry.host;

@@ -18,7 +18,7 @@ import { systemTools } from './coreutils/system-tools.ts';
 import { systemctl } from './coreutils/systemctl.ts';
 import { tables, textTools } from './coreutils/text-tools.ts';
 import { scp, ssh } from './ssh.ts';
-import { dd, fallocate } from './coreutils/fallocate.ts';
+import { dd, fallocate, truncate } from './coreutils/fallocate.ts';
 import { openssl } from './coreutils/openssl.ts';
 import { mountTools } from './coreutils/mount-tools.ts';
 import { linkTools } from './coreutils/link-tools.ts';
@@ -42,6 +42,7 @@ export const coreutils: readonly Program[] = [
   ...compareTools,
   dd,
   fallocate,
+  truncate,
   ...socketTools,
   ...routingTools,
   crictl,

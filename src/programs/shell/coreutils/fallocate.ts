@@ -1,8 +1,9 @@
 // fallocate and dd: create a file that takes up disk space and has no content. They are the way to fill a disk here.
+// truncate frees the space again.
 import type { Host, Program } from '../../../kernel/host.ts';
 import type { Task } from '../../../kernel/task.ts';
 import { isEndlessDevice, readDevice } from '../devices.ts';
-import { absolutePath, isFolder, usedBytes } from '../files.ts';
+import { absolutePath, isFolder, readFileText, usedBytes } from '../files.ts';
 import { applet, getopt, simple } from './applet.ts';
 import { freeBytes } from './df.ts';
 
@@ -35,6 +36,38 @@ export const fallocate: Program = simple('fallocate', (host, args) => {
   const problem = allocate(host, operands[0], bytes);
   if (problem !== undefined) host.output.error(`fallocate: fallocate failed: ${problem}\n`);
   return problem === undefined ? 0 : 1;
+});
+
+/** A file grows by real zeros, because the disk has no sparse files. */
+const maxPaddingBytes = 1 << 20;
+
+function resize({ disk }: Host, path: string, bytes: number): string | undefined {
+  if (isFolder(disk, path)) return 'Is a directory';
+  const text = readFileText(disk, path) ?? '';
+  const { allocatedBytes } = disk.attributes(path);
+  const isShrinking = allocatedBytes !== undefined && bytes <= allocatedBytes;
+  if (!isShrinking && bytes > text.length + maxPaddingBytes) return 'Terrarium has no sparse files; fallocate makes a large one';
+  disk.write(path, isShrinking ? text.slice(0, bytes) : text.slice(0, bytes).padEnd(bytes, '\0'));
+  if (allocatedBytes !== undefined) disk.setAttributes(path, { allocatedBytes: bytes });
+  return undefined;
+}
+
+export const truncate: Program = simple('truncate', (host, args) => {
+  const { flags, values, operands } = getopt(args, 's:', ['size']);
+  const bytes = parseSize(values.get('s') ?? values.get('size'));
+  if (Number.isNaN(bytes) || operands.length === 0) {
+    host.output.error('truncate: usage: truncate [-c] -s SIZE[K|M|G|T] FILE...\n');
+    return 1;
+  }
+  let code = 0;
+  for (const file of operands) {
+    const path = absolutePath(host, file);
+    const problem = flags.has('c') && host.disk.read(path) === undefined ? undefined : resize(host, path, bytes);
+    if (problem === undefined) continue;
+    host.output.error(`truncate: ${file}: ${problem}\n`);
+    code = 1;
+  }
+  return code;
 });
 
 export const dd: Program = applet('dd', function* (host, args) {
