@@ -5,14 +5,13 @@ import type { Task } from '../../kernel/task.ts';
 /** Ends the whole command line. */
 export class LimitError extends Error {}
 
-const maxMegabytes = 8;
 /** A function, `eval`, `.`, `if` or a loop is one level each. Every engine's stack holds this many. */
 const maxDepth = 256;
 const maxForks = 512;
 const commandsWithoutPause = 50;
 
 /** Throws LimitError if a variable, a command line, a file or a program's output would hold this many characters. */
-export function checkSize(length: number): void {
+export function checkSize(length: number, maxMegabytes = 8): void {
   if (length > maxMegabytes * 1024 * 1024) throw new LimitError(`out of memory (this simulation holds ${maxMegabytes} MB of text at most)`);
 }
 

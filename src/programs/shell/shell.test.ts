@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { completeOn } from '../../cluster/completion.ts';
 import { createWorld } from '../../kernel/create-world.ts';
+import { writeArchive } from '../../wire/tar.ts';
 import { shellPrograms } from './main.ts';
 
 /** A script's output (errors marked), and its exit code; `privileged` shells start processes, others run applets. */
@@ -26,6 +27,11 @@ function run(
   world.run(world.nowMs + 3_600_000, () => process.exit !== undefined);
   return { text, code: process.exit?.code };
 }
+
+it('tar takes a whole program, which is larger than the text that a script may hold', () => {
+  const stdin = writeArchive([{ name: 'kubectl', folder: false, content: 'x'.repeat(9 << 20) }]);
+  expect(run('tar -xf - -C /; ls /kubectl', { stdin })).toEqual({ text: '/kubectl\n', code: 0 });
+});
 
 const manyAs = 'a'.repeat(50);
 

@@ -44,13 +44,14 @@ export function simple(name: string, main: (host: Host, args: readonly string[])
   };
 }
 
-export function* readAll(host: Host): Task<string> {
+/** Reads standard input to its end. Throws LimitError. */
+export function* readAll(host: Host, maxMegabytes?: number): Task<string> {
   let text = '';
   for (;;) {
     const chunk = yield* host.input.read();
     if (chunk === undefined) return text;
     text += chunk;
-    checkSize(text.length);
+    checkSize(text.length, maxMegabytes);
   }
 }
 

@@ -4,6 +4,9 @@ import { type ArchiveEntry, readArchive, writeArchive } from '../../../wire/tar.
 import { absolutePath, folderMarker, isFile, isFolder, listThroughLinks, readFileText } from '../files.ts';
 import { applet, getopt, readAll } from './applet.ts';
 
+/** `kubectl cp` brings whole programs: Kubernetes' own tests copy kubectl itself, about 60 MB, into a pod. */
+const maxArchiveMegabytes = 128;
+
 function collect(host: Host, operand: string, base: string): readonly ArchiveEntry[] | undefined {
   const path = absolutePath(host, operand, base);
   const name = operand.replace(/^\/+/, '').replace(/\/+$/, '') || '.';
@@ -54,7 +57,7 @@ const tar = applet('tar', function* (host, given) {
     return fail(host, `can't change directory to '${values.get('C') ?? ''}': No such file or directory`);
   if (flags.has('c')) return createArchive(host, file, base, operands);
   if (!flags.has('x') && !flags.has('t')) return fail(host, 'must specify one of -c, -x, -t');
-  const text = file === '-' ? yield* readAll(host) : readFileText(host.disk, absolutePath(host, file));
+  const text = file === '-' ? yield* readAll(host, maxArchiveMegabytes) : readFileText(host.disk, absolutePath(host, file));
   if (text === undefined) return fail(host, `can't open '${file}': No such file or directory`);
   const entries = readArchive(text);
   if (entries === undefined) return fail(host, 'short read');
