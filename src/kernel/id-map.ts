@@ -5,7 +5,7 @@
  *
  * `Map` and `Set` are wrong for this job. V8 replaces their table after a few deletions, and the old table keeps its entries and a link
  * to the new one. Once one table of that chain is in the old generation, every later table and entry survives until a full collection.
- * In a large cluster that cost about 7 % of the time (decision 230).
+ * In a large cluster under Node that was a tenth of all that reached the old generation.
  */
 export class IdMap<T> {
   private ids: number[] = [];
