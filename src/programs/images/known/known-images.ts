@@ -1,5 +1,4 @@
 // All known images, and the rules for which other names exist. A mistyped name must fail as at the real registry.
-import { catalog } from '../catalog.ts';
 import { addons } from './addons.ts';
 import { bitnami } from './bitnami.ts';
 import { databases } from './databases.ts';
@@ -34,7 +33,7 @@ const otherOfficialNames = new Set(
   websphere-liberty xwiki yourls znc`.split(/\s+/),
 );
 
-/** Projects with a folder of their own at Kubernetes' registry. Other folders exist too, unless they look like a typo of these. */
+/** Projects with a folder of their own at Kubernetes' registry. */
 const kubernetesFolders = new Set(
   `addon-manager agent-sandbox artifact-promoter autoscaling bom boskos build-image capi-ipam-ic capi-openstack
   capi-operator cloud-controller-manager cloud-provider-gcp cloud-provider-ibm cloud-provider-kind cloud-provider-vsphere
@@ -44,6 +43,21 @@ const kubernetesFolders = new Set(
   prometheus-adapter provider-aws provider-os sig-storage security-profiles-operator kustomize kwok networking agentic-net
   capi-ibmcloud cloud-pv-vsphere cluster-api-do csi-vsphere dra-driver-nvidia gmsa-webhook headlamp kro kubebuilder minikube
   multitenancy node-readiness-controller scheduler-plugins scheduler-simulator secrets-store-sync storage-migrator`.split(/\s+/),
+);
+
+/** Images from before the registry had folders, which older add-ons and tutorials still name. */
+const kubernetesTopImages = new Set(
+  `addon-resizer cadvisor cassandra cluster-proportional-autoscaler-amd64 defaultbackend defaultbackend-amd64 elasticsearch
+  fluentd-elasticsearch fluentd-gcp heapster-amd64 k8s-dns-node-cache kube-registry-proxy kubernetes-dashboard-amd64
+  metrics-server-amd64 node-problem-detector volume-nfs conformance coredns cuda-vector-add event-exporter goproxy guestbook hyperkube
+  ip-masq-agent-amd64 k8s-dns-kube-dns-amd64 kube-addon-manager nvidia-gpu-device-plugin prometheus-to-sd spark
+  test-webserver ubuntu-slim`.split(/\s+/),
+);
+
+/** Images of Kubernetes' own tests that have no program in `catalog.ts`. */
+const otherTestImages = new Set(
+  `apparmor-loader node-perf/npb-ep node-perf/npb-is node-perf/pytorch-wide-deep regression-issue-74839 resource-consumer
+  echoserver sample-device-plugin volume/iscsi volume/nfs`.split(/\s+/),
 );
 
 /** Places that hold copies of Docker Hub's images, and the originals. */
@@ -63,15 +77,14 @@ export function findExistence(name: string, tag: string | undefined): Existence 
   if (known !== undefined) return findTag(known, tag);
   const [host = '', first = '', ...rest] = repository.split('/');
   if (host === 'docker.io' && first === 'library') return otherOfficialNames.has(rest.join('/')) ? 'unknown' : 'no such repository';
+  if (host === 'registry.k8s.io' && first === 'e2e-test-images' && otherTestImages.has(rest.join('/'))) return 'unknown';
+  if (host === 'registry.k8s.io' && rest.length === 0 && kubernetesTopImages.has(first)) return 'unknown';
   // Tutorials and tests choose such a name when they want a pull to fail.
-  if (/non-?exist|not-?exist|no-?such/.test(repository)) return 'no such repository';
-  return isMistyped(repository) || (rest.length > 0 && isMistypedFolder(host, first)) ? 'no such repository' : 'unknown';
-}
-
-function isMistypedFolder(host: string, folder: string): boolean {
-  if (host === 'docker.io') return differsByOneLetter(folder, 'library');
-  if (host !== 'registry.k8s.io' || kubernetesFolders.has(folder)) return false;
-  return [...kubernetesFolders, 'coredns', 'e2e-test-images'].some((each) => differsByOneLetter(folder, each));
+  if (/non-?exist|not-?exist/.test(repository)) return 'no such repository';
+  if (host === 'registry.k8s.io')
+    return rest.length > 0 && kubernetesFolders.has(first) && !isMistyped(repository) ? 'unknown' : 'no such repository';
+  if (host === 'docker.io' && differsByOneLetter(first, 'library')) return 'no such repository';
+  return isMistyped(repository) ? 'no such repository' : 'unknown';
 }
 
 function findTag(known: KnownImage, tag: string | undefined): Existence {
@@ -86,20 +99,19 @@ function findTag(known: KnownImage, tag: string | undefined): Existence {
 function isMistyped(repository: string): boolean {
   const folder = repository.slice(0, repository.lastIndexOf('/') + 1);
   const name = repository.slice(folder.length);
-  for (const each of [...knownImages.keys(), ...catalog.map((image) => image.repository)])
+  for (const each of knownImages.keys())
     if (each.startsWith(folder) && !each.includes('/', folder.length) && differsByOneLetter(name, each.slice(folder.length))) return true;
   return false;
 }
 
-/** Names that differ in a number alone do not count as typos. In a short name only swapped letters do. */
+/** Short names, and those that differ in a number alone, do not count as typos. */
 function differsByOneLetter(one: string, other: string): boolean {
-  const shortest = Math.min(one.length, other.length);
-  if (shortest < 4 || Math.abs(one.length - other.length) > 1) return false;
+  if (Math.min(one.length, other.length) < 5 || Math.abs(one.length - other.length) > 1) return false;
   let start = 0;
   while (start < one.length && one[start] === other[start]) start++;
   let end = 0;
-  while (end < shortest - start && one[one.length - 1 - end] === other[other.length - 1 - end]) end++;
+  while (end < Math.min(one.length, other.length) - start && one[one.length - 1 - end] === other[other.length - 1 - end]) end++;
   const [left, right] = [one.slice(start, one.length - end), other.slice(start, other.length - end)];
   if (/^\d*$/.test(left) && /^\d*$/.test(right)) return false;
-  return (shortest > 4 && Math.max(left.length, right.length) <= 1) || (left.length === 2 && left === `${right[1] ?? ''}${right[0] ?? ''}`);
+  return Math.max(left.length, right.length) <= 1 || (left.length === 2 && left === `${right[1] ?? ''}${right[0] ?? ''}`);
 }
