@@ -25,6 +25,6 @@ test('the menu exhausts memory and disk, and the page says why pods were evicted
   await terrarium.machine('w1-k8s').click({ button: 'right' });
   await item('Disk').click();
   await item('Nearly fill it').click();
-  expect(await terrarium.readStory()).toContain('w1-k8s reports DiskPressure. Its kubelet evicts pods and refuses new ones.');
+  expect(await terrarium.readStory()).toContain('w1-k8s reports DiskPressure. Its kubelet evicts pods to make room.');
   await expect(terrarium.machine('w1-k8s')).toContainText('low disk');
 });
